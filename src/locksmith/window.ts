@@ -6,6 +6,7 @@
 // to be digits, a colon and digits and nothing else (see scannedStart), and any window is refused before it is needed, not when.
 
 import { Temporal } from 'temporal-polyfill'
+import { remembered } from '../runtime/remembered.ts'
 import { GoDurationInvalid, parseGoDuration } from './go-duration.ts'
 import { offsetMs } from './zone-offset.ts'
 
@@ -191,12 +192,11 @@ function lengthOf(text: string): number {
   }
 }
 
-function zoneOf(name: string): string {
-  if (name === 'UTC') return name // mostly, and each boot asks
+const zoneOf = remembered((name): string => {
   try {
     return Temporal.Instant.fromEpochMilliseconds(0).toZonedDateTimeISO(name).timeZoneId
   } catch (error) {
     if (error instanceof RangeError) throw new WindowInvalid(`unknown time zone "${name}"`, { cause: error })
     throw error
   }
-}
+})

@@ -2,6 +2,7 @@
 
 import { Temporal } from 'temporal-polyfill'
 import { alwaysOpen, openAround, parseWindow, type RebootWindow, WindowInvalid } from '../locksmith/window.ts'
+import { remembered } from '../runtime/remembered.ts'
 import type { MachineSpec, Topology, WindowSpec } from './topology.ts'
 import { spanOfDates } from './window-dates.ts'
 
@@ -12,14 +13,15 @@ export type Hours = Pick<MachineSpec, 'window' | 'timeZone' | 'blackout'>
 export const hasHours = ({ window, blackout = [] }: Hours): boolean => window !== undefined || blackout.length > 0
 
 /** What the calendar shows when a run begins that does not say: a Monday, at midnight UTC. */
-const STARTS_AT = Temporal.Instant.from('2026-01-05T00:00:00Z').epochMilliseconds
+const STARTS_AT = '2026-01-05T00:00:00Z'
+
+const instantOf = remembered((text) => Temporal.Instant.from(text).epochMilliseconds)
 
 /**
  * Unix time in milliseconds at the beginning of a run.
  * @param startsAt an ISO date and time with its zone, as a schedule has it
  */
-export const startOf = (startsAt: string | undefined): number =>
-  startsAt === undefined ? STARTS_AT : Temporal.Instant.from(startsAt).epochMilliseconds
+export const startOf = (startsAt: string | undefined): number => instantOf(startsAt ?? STARTS_AT)
 
 /** The start of a run that begins at this Unix time in milliseconds, as a schedule has it. */
 export const startingAt = (at: number): string => Temporal.Instant.fromEpochMilliseconds(at).toString()

@@ -63,9 +63,8 @@ export class DueQueue {
     const last = --this.#size
     const at = this.#at[last] as number
     const order = this.#order[last] as number
-    const what = this.#what[last] as Due
+    const what = this.#what.pop() as Due
     const epoch = this.#epoch[last] as number
-    this.#what.length = last
     if (last === 0) return
     let hole = 0
     for (;;) {

@@ -68,7 +68,7 @@ export class Kernel {
   readonly #frozen = new Map<Host, Deferred[]>()
   /** Set while a task is being resumed: a wake-up that arrives meanwhile waits its turn, so that tasks never nest. */
   #running = false
-  readonly #ready: Deferred[] = []
+  #ready: Deferred[] = []
 
   constructor(timers: Timers) {
     this.timers = timers
@@ -159,7 +159,7 @@ export class Kernel {
         this.#resume(task, value)
       }
     }
-    this.#ready.length = 0
+    this.#ready = []
   }
 
   #resume(task: Task<unknown>, value: unknown): void {

@@ -1,5 +1,7 @@
 // Keys and their order: etcd sorts by UTF-8 bytes, and a range is a first key and an exclusive end.
 
+import { remembered } from '../runtime/remembered.ts'
+
 /** A range's end that means: from the key on, without an end. */
 export const OPEN_END = '\0'
 
@@ -37,7 +39,7 @@ const SURROGATES = { first: 0xd800, end: 0xe000 } as const
  * The end of the range of all keys that begin with `prefix`, and of no others: its last character is replaced by the next
  * one in the order of UTF-8 bytes, which is the order of code points.
  */
-export function prefixEnd(prefix: string): string {
+export const prefixEnd = remembered((prefix): string => {
   const characters = Array.from(prefix.toWellFormed())
   for (let last = characters.pop(); last !== undefined; last = characters.pop()) {
     const next = (last.codePointAt(0) ?? 0) + 1
@@ -45,4 +47,4 @@ export function prefixEnd(prefix: string): string {
     return characters.join('') + String.fromCodePoint(next === SURROGATES.first ? SURROGATES.end : next)
   }
   return OPEN_END
-}
+})

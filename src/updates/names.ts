@@ -1,5 +1,7 @@
 // Ids of groups and applications, as people write them: with and without braces, in any letter case.
 
+import { remembered } from '../runtime/remembered.ts'
+
 const UUID = /^\s*\{?\s*([\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12})\s*\}?\s*$/i
 
 /** The UUID that the text is, in the one way to write it; undefined where it is a name. */
@@ -8,7 +10,7 @@ export const uuidIn = (text: string): string | undefined => UUID.exec(text)?.[1]
 /** An application has an id, or a name such as `com.example.app`. */
 export const isSameApplication = (a: string, b: string): boolean => plain(a) === plain(b)
 
-const plain = (application: string): string => uuidIn(application) ?? application.trim().toLowerCase()
+const plain = remembered((application) => uuidIn(application) ?? application.trim().toLowerCase())
 
 /** The groups that CoreOS was delivered with, and Flatcar after it, by their ids: one of each for amd64 and for arm64. */
 export const DELIVERED_GROUPS: ReadonlyMap<string, string> = new Map([

@@ -1,6 +1,7 @@
 // What a key of the registry is about: the reverse of keys.ts.
 
 import type { MachineId } from '../../history/event.ts'
+import { remembered } from '../../runtime/remembered.ts'
 import type { UnitName } from '../unit.ts'
 import { ENGINE_VERSION_KEY, JOBS, type JobPart, LEADER_KEY, MACHINES, STATES } from './keys.ts'
 
@@ -16,13 +17,13 @@ export type KeySubject =
 const JOB_PARTS: readonly JobPart[] = ['object', 'target-state', 'target', 'job-state']
 
 /** Undefined: none of fleet's, or one that an older fleet left behind. */
-export function parseKey(key: string): KeySubject | undefined {
+export const parseKey = remembered((key): KeySubject | undefined => {
   if (key === LEADER_KEY) return { kind: 'leader' }
   if (key === ENGINE_VERSION_KEY) return { kind: 'engine-version' }
   if (key.startsWith(JOBS)) return jobAt(key.slice(JOBS.length).split('/'))
   if (key.startsWith(MACHINES)) return machineAt(key.slice(MACHINES.length).split('/'))
   return key.startsWith(STATES) ? stateAt(key.slice(STATES.length).split('/')) : undefined
-}
+})
 
 function jobAt([name, last, ...more]: readonly string[]): KeySubject | undefined {
   const part = JOB_PARTS.find((each) => each === last)

@@ -7,10 +7,12 @@ export interface Indexed {
   readonly byKind: ReadonlyMap<FactKind, Listed>
 }
 
+type Places = readonly number[]
+
 interface Listed {
   readonly events: readonly Event[]
   /** Where each of them stands in the history. */
-  readonly places: Uint32Array
+  readonly places: Places
 }
 
 export function indexed(events: readonly Event[]): Indexed {
@@ -24,12 +26,12 @@ export function indexed(events: readonly Event[]): Indexed {
 
 class Listing implements Listed {
   readonly events: Event[]
-  readonly places: Uint32Array
+  readonly places: number[]
   #length = 0
 
   constructor(count: number) {
     this.events = Array<Event>(count)
-    this.places = new Uint32Array(count)
+    this.places = Array<number>(count)
   }
 
   add(event: Event, place: number): void {
@@ -50,17 +52,18 @@ export function eventsAmong<K extends FactKind>({ events, byKind }: Indexed, ...
   return among as readonly (Event | undefined)[] as readonly EventOf<K>[]
 }
 
-const NOWHERE = new Uint32Array()
+const NOWHERE: Places = []
 
 /** Two ascending lists as one. */
-function merged(some: Uint32Array, others: Uint32Array): Uint32Array {
-  const all = new Uint32Array(some.length + others.length)
+function merged(some: Places, others: Places): Places {
+  if (some.length === 0 || others.length === 0) return some.length === 0 ? others : some
+  const all = Array<number>(some.length + others.length)
   let [next, end] = [0, 0]
   for (const place of others) {
     for (let one = some[next]; one !== undefined && one < place; one = some[++next]) all[end++] = one
     all[end++] = place
   }
-  all.set(some.subarray(next), end)
+  while (next < some.length) all[end++] = some[next++] as number
   return all
 }
 

@@ -71,8 +71,8 @@ function mistaken(
     return undefined
   if (lately.every(({ instance }) => instance?.version !== boot.event.version))
     return { says: `took it to run ${last.instance?.version}, and it ran ${runs(boot)}`, event: last.event }
-  const isAtRest = result !== 'update' && !hasInstalled(view, machine, boot, at)
-  if (!isAtRest || lately.some(({ instance }) => !instance?.updateInProgress)) return undefined
+  if (result === 'update' || lately.some(({ instance }) => !instance?.updateInProgress)) return undefined
+  if (hasInstalled(view, machine, boot, at)) return undefined
   return {
     says: `took it to be at its update to ${last.instance?.lastUpdateVersion}, and it was not`,
     event: last.event,

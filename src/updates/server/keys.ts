@@ -1,5 +1,6 @@
 // Where the update server keeps its state. All of it lives in the store, so that another server can go on with it.
 
+import { remembered } from '../../runtime/remembered.ts'
 import { type Architecture, USUAL } from '../architecture.ts'
 
 export interface Keys {
@@ -28,11 +29,11 @@ export const INSTANCES_PREFIX = `${PREFIX}instances/`
 export const ACTIVITY_PREFIX = `${PREFIX}activity/`
 
 function keysBelow(prefix: string): Keys {
-  const instances = (track: string): string => `${prefix}instances/${encodeURIComponent(track)}/`
+  const instances = remembered((track) => `${prefix}instances/${encodeURIComponent(track)}/`)
   const activities = (track: string): string => `${prefix}activity/${encodeURIComponent(track)}/`
   return {
     catalogue: `${prefix}catalogue`,
-    rollout: (track) => `${prefix}rollouts/${encodeURIComponent(track)}`,
+    rollout: remembered((track) => `${prefix}rollouts/${encodeURIComponent(track)}`),
     instances,
     instance: (track, machine) => instances(track) + encodeURIComponent(machine),
     activities,
