@@ -139,12 +139,20 @@ function* nextLookAt({ group, machine, reconcileMs }: LocksmithConfig): Program<
 
 /** Does it the first time, and from then on only when it is time again: `next` says when. */
 export function whenDue(next: () => Program<() => number>, look: () => Program<unknown>): () => Program<void> {
-  let dueAt = (): number => -Infinity
-  return function* () {
-    if (dueAt() > (yield* now())) return
-    yield* look()
-    dueAt = yield* next()
-  }
+  const chore = { next, look, dueAt: () => -Infinity }
+  return () => doIfDue(chore)
+}
+
+interface Chore {
+  readonly next: () => Program<() => number>
+  readonly look: () => Program<unknown>
+  dueAt: () => number
+}
+
+function* doIfDue(chore: Chore): Program<void> {
+  if (chore.dueAt() > (yield* now())) return
+  yield* chore.look()
+  chore.dueAt = yield* chore.next()
 }
 
 /** A time that does not move. */

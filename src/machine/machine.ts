@@ -101,11 +101,6 @@ class Machine {
   }
 
   get #controlled(): Controlled {
-    const has: Readonly<Record<Daemon, boolean>> = {
-      'lock daemon': true,
-      'update engine': this.#context.os !== undefined,
-      fleet: this.#context.fleet !== undefined,
-    }
     const [daemons, init] = [this.#daemons, this.#init]
     return {
       rebootWanted: () => this.#askedToReboot(),
@@ -116,19 +111,18 @@ class Machine {
       configure: (text) => this.#configure(text),
       tryStart: () => tryStart(this.#context),
       tryCall: (calls) => tryCall(this.#context.spec.id, calls, this.#context.tuning.callTimeoutMs / 2),
-      *crash(daemon) {
-        if (init.goingDown) return { says: GOING_DOWN }
-        if (!has[daemon]) return { says: MISSING[daemon] }
-        yield* daemons[daemon].crash()
-        return { says: 'is down' }
-      },
-      *start(daemon) {
-        if (init.goingDown) return { says: GOING_DOWN }
-        if (!has[daemon]) return { says: MISSING[daemon] }
-        yield* daemons[daemon].start()
-        return { says: 'runs' }
-      },
+      crash: (daemon) => this.#control(daemon, 'crash'),
+      start: (daemon) => this.#control(daemon, 'start'),
     }
+  }
+
+  *#control(daemon: Daemon, order: 'crash' | 'start'): Program<Answer> {
+    const { os, fleet } = this.#context
+    if (this.#init.goingDown) return { says: GOING_DOWN }
+    if (daemon === 'update engine' && !os) return { says: NO_ENGINE }
+    if (daemon === 'fleet' && !fleet) return { says: NO_FLEET }
+    yield* this.#daemons[daemon][order]()
+    return { says: order === 'crash' ? 'is down' : 'runs' }
   }
 
   /** Nobody gives back the lock of a machine that is going down, nor starts what is being stopped. */
@@ -184,7 +178,6 @@ class Machine {
 }
 
 const NO_ENGINE: Json = { error: 'this machine does not update itself' }
-const MISSING = { 'lock daemon': null, 'update engine': NO_ENGINE, fleet: NO_FLEET } as const
 
 function* nothing(): Program<void> {}
 

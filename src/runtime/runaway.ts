@@ -53,7 +53,7 @@ export class RunawayWatch {
   constructor(kernel: Kernel, inAll: Allowance) {
     this.#kernel = kernel
     this.#inAll = inAll
-    kernel.watch = (task) => this.#look(task)
+    kernel.watch = this.#look.bind(this) // no function literal: see docs/ARCHITECTURE.md, Memory
     this.moved()
   }
 

@@ -9,6 +9,9 @@ import type { Found, HuntMessage, ThreadData } from './thread.ts'
 
 const THREAD = new URL(`./thread${import.meta.url.endsWith('.ts') ? '.ts' : '.js'}`, import.meta.url)
 
+/** Room for a few trials. Node would take four times as much, and hunt no faster. */
+const YOUNG_MB = 48
+
 /** The platform on trial has ended its thread, in this run. */
 export interface Died {
   readonly run: number
@@ -39,7 +42,7 @@ export class Hand implements AsyncDisposable {
 
   constructor(workerData: ThreadData, listener: Listener) {
     this.#listener = listener
-    this.#worker = new Worker(THREAD, { workerData })
+    this.#worker = new Worker(THREAD, { workerData, resourceLimits: { maxYoungGenerationSizeMb: YOUNG_MB } })
     this.#worker.on('message', (message: HuntMessage) => this.#hear(message))
     this.#worker.on('error', (error) =>
       this.#ended(error instanceof Error ? (error.stack ?? error.message) : String(error)),

@@ -40,11 +40,14 @@ export function* fleetEngine(parts: EngineParts, rules: EngineRules = ENGINE_RUL
   const memory: EngineMemory = { planner: rules.planner(), complaints: new UnplaceableUnits() }
   for (;;) {
     const term = yield* awaitLead(parts, rules, notifications)
-    yield* lead(parts, notifications, term, function* () {
-      const over = work(parts, rules, notifications.any, term, memory)
-      return (yield* firstOf({ over, lost: giveUpLost(parts, rules, machines, term) })).value
-    })
+    yield* lead(parts, notifications, term, () =>
+      whicheverEnds(work(parts, rules, notifications.any, term, memory), giveUpLost(parts, rules, machines, term)),
+    )
   }
+}
+
+function* whicheverEnds(over: Program<string>, lost: Program<string>): Program<string> {
+  return (yield* firstOf({ over, lost })).value
 }
 
 const LEAD = interestIn(

@@ -1,5 +1,6 @@
 import { PREFIX } from '../../fleet/registry/keys.ts'
 import { RegistryReplay } from '../../fleet/registry/replay.ts'
+import type { Snapshot } from '../../fleet/snapshot.ts'
 import type { MachineId } from '../../history/event.ts'
 import { hasFleet } from '../../machine/topology.ts'
 import { isCalm } from '../history/calm.ts'
@@ -25,13 +26,8 @@ export const unitsAtOnce: Invariant = {
   judge(view) {
     if (!hasFleet(view.topology)) return held(0)
     const waitMs = patienceMs(view)
-    let now = 0
-    const state = new FleetState(view.topology, {
-      see: ({ key }) => key.startsWith(PREFIX),
-      get snapshot() {
-        return registryAsOf(view, now) ?? new RegistryReplay().snapshot
-      },
-    })
+    const registry = new RegistryAt(view)
+    const state = new FleetState(view.topology, registry)
     const off = new Set<MachineId>(view.topology.machines.flatMap(({ id, spare }) => (spare === true ? [id] : [])))
     let looks = 0
     let [since, isSeen] = [0, false]
@@ -39,7 +35,7 @@ export const unitsAtOnce: Invariant = {
       if (event.kind === 'phase' && event.phase === 'settle') break // from here on fleet-settles judges
       if (!isSeen && event.at - since >= waitMs && isCalm(view, event.at - waitMs, event.at)) {
         isSeen = true
-        now = since
+        registry.at = since
         const why = state.firstPending((machine) => off.has(machine))
         if (why !== undefined) {
           const says = `${why}, and nothing had happened to that end since ${clock(since)}, though nothing disturbed the cluster.`
@@ -58,4 +54,22 @@ export const unitsAtOnce: Invariant = {
 function patienceMs({ tuning: { callTimeoutMs, fleet } }: View): number {
   const { engineIntervalMs = 0, agentIntervalMs = 0, stopTimeoutMs = 0 } = fleet ?? {}
   return 4 * callTimeoutMs + engineIntervalMs + agentIntervalMs + stopTimeoutMs
+}
+
+/** The registry as it was at an instant, which is looked up only where somebody asks. */
+class RegistryAt {
+  at = 0
+  readonly #view: View
+
+  constructor(view: View) {
+    this.#view = view
+  }
+
+  see({ key }: { readonly key: string }): boolean {
+    return key.startsWith(PREFIX)
+  }
+
+  get snapshot(): Snapshot {
+    return registryAsOf(this.#view, this.at) ?? new RegistryReplay().snapshot
+  }
 }

@@ -12,15 +12,15 @@ export class InFlightRequests {
    * @param atMostMs how long after it was sent a request can still take effect
    */
   tracked(post: Post, atMostMs: number): Post {
-    const doneBy = (): number => this.#doneBy
-    const setDoneBy = (at: number): void => void (this.#doneBy = at)
-    return function* (...request) {
-      const before = doneBy()
-      setDoneBy(Math.max(before, (yield* now()) + atMostMs))
-      const outcome = yield* post(...request)
-      if (outcome.kind === 'ok') setDoneBy(before) // which says nothing of one that was given up
-      return outcome
-    }
+    return (...request) => this.#track(post(...request), atMostMs)
+  }
+
+  *#track(posted: ReturnType<Post>, atMostMs: number): ReturnType<Post> {
+    const before = this.#doneBy
+    this.#doneBy = Math.max(before, (yield* now()) + atMostMs)
+    const outcome = yield* posted
+    if (outcome.kind === 'ok') this.#doneBy = before // which says nothing of one that was given up
+    return outcome
   }
 
   /** Whether a request was sent that has no answer yet, and that can still take effect. */

@@ -20,18 +20,25 @@ export function updatesPort(wire: Port): Port {
     } else if (request.server !== OMAHA_URL) {
       reply.answer(fail('unreachable')) // there is no other server in this cluster
     } else {
-      ask(OMAHA_SERVICE, request.message as unknown as Json, request.withinMs, withStatus(reply))
+      ask(OMAHA_SERVICE, request.message as unknown as Json, request.withinMs, new WithStatus(reply))
     }
   }
 }
 
 /** What comes over the wire came with status 200, as HTTP has it. */
-const withStatus = (reply: Reply): Reply => ({
-  answer(value) {
+class WithStatus implements Reply {
+  readonly #reply: Reply
+
+  constructor(reply: Reply) {
+    this.#reply = reply
+  }
+
+  answer(value: unknown): void {
     const outcome = value as Outcome<Json>
-    reply.answer(outcome.kind === 'ok' ? ok({ status: 200, response: outcome.value }) : outcome)
-  },
-  get open() {
-    return reply.open
-  },
-})
+    this.#reply.answer(outcome.kind === 'ok' ? ok({ status: 200, response: outcome.value }) : outcome)
+  }
+
+  get open(): boolean {
+    return this.#reply.open
+  }
+}

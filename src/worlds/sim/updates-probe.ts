@@ -26,23 +26,18 @@ export function probeUpdates(context: SimContext, done: (probe: UpdatesProbe) =>
   const { timers, tuning, wire } = context
   const from = timers.now()
   const withinMs = tuning.callTimeoutMs
-  let open = true
   const body: Json = NO_APPS
-  wire.port('operator')(
-    { kind: 'request', host: UPDATES_HOST, service: OMAHA_SERVICE, body, withinMs },
-    {
-      answer(value) {
-        if (!open) return
-        open = false
-        const answers = (value as Outcome<Json>).kind === 'ok'
-        const ms = timers.now() - from
-        probePayload(context, (payload) => done({ answers, ms, payload }))
-      },
-      get open() {
-        return open
-      },
+  const reply = {
+    open: true,
+    answer(value: unknown): void {
+      if (!reply.open) return
+      reply.open = false
+      const answers = (value as Outcome<Json>).kind === 'ok'
+      const ms = timers.now() - from
+      probePayload(context, (payload) => done({ answers, ms, payload }))
     },
-  )
+  }
+  wire.port('operator')({ kind: 'request', host: UPDATES_HOST, service: OMAHA_SERVICE, body, withinMs }, reply)
 }
 
 function probePayload(

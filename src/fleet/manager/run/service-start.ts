@@ -22,7 +22,7 @@ export interface StartedUnit {
   readonly around: RunContext<ServiceDefinition>
   readonly changes: ConditionVariable
   readonly processes: UnitProcesses
-  readonly stopAsked: boolean
+  stopAsked: boolean
   /** The main process, once there is one. */
   main: UnitProcess | undefined
   readonly enter: (active: Active, sub: string) => Program<void>

@@ -24,7 +24,6 @@ export class ServiceUnit implements UnitRun {
   readonly #unit: StartedUnit
   #limit = new StartLimit()
   #startAsked = false
-  #stopAsked = false
   /** A start is under way: the service is neither active nor at rest yet. */
   #begins = false
   /** The outcome of the last start. */
@@ -33,14 +32,11 @@ export class ServiceUnit implements UnitRun {
 
   constructor(around: RunContext<ServiceDefinition>) {
     const changes = new ConditionVariable(around.allowedUntil)
-    const stopAsked = (): boolean => this.#stopAsked
     this.#unit = {
       around,
       changes,
       processes: new UnitProcesses(changes),
-      get stopAsked() {
-        return stopAsked()
-      },
+      stopAsked: false,
       main: undefined,
       enter: (active, sub) => this.#enter(active, sub),
     }
@@ -71,7 +67,7 @@ export class ServiceUnit implements UnitRun {
   /** A unit that waits for its automatic restart goes on waiting. */
   *start(): Program<void> {
     const runs = this.active === 'active' || this.active === 'activating'
-    if (runs && !this.#stopAsked) return
+    if (runs && !this.#unit.stopAsked) return
     this.#startAsked = true
     yield* this.#unit.changes.notify()
   }
@@ -79,7 +75,7 @@ export class ServiceUnit implements UnitRun {
   *stop(): Program<void> {
     this.#startAsked = false
     if (this.#hasEnded) return
-    this.#stopAsked = true
+    this.#unit.stopAsked = true
     yield* this.#unit.changes.notify()
   }
 
@@ -97,7 +93,7 @@ export class ServiceUnit implements UnitRun {
       yield* this.#rest()
       if (this.#retired) return
       this.#startAsked = false
-      this.#stopAsked = false
+      this.#unit.stopAsked = false
       this.#begins = true
       const result = yield* this.#live()
       this.#begins = false
@@ -132,10 +128,10 @@ export class ServiceUnit implements UnitRun {
         this.#last = yield* new ServiceStart(this.#unit).run()
         const { result, says } = this.#last
         if (result !== 'success') yield* around.failed(result, says)
-        if (this.#stopAsked || !restartsAfter(this.#service, result, this.#mainExit)) return result
+        if (this.#unit.stopAsked || !restartsAfter(this.#service, result, this.#mainExit)) return result
         yield* this.#enter('activating', 'auto-restart')
-        yield* changes.until(() => this.#stopAsked, (yield* now()) + this.#service.restartMs)
-        if (this.#stopAsked) return 'success'
+        yield* changes.until(() => this.#unit.stopAsked, (yield* now()) + this.#service.restartMs)
+        if (this.#unit.stopAsked) return 'success'
       }
     } catch (error) {
       if (!(error instanceof Fenced)) throw error

@@ -72,7 +72,8 @@ export class DeadlinesByDelay<T> {
   readonly #queues = new Map<number, Deadlines<T>>()
 
   constructor(timers: VirtualTimers, isOver: (item: T) => boolean, expire: (item: T) => void) {
-    this.#make = (delayMs) => new Deadlines<T>(timers, delayMs, isOver, expire)
+    const make = (delayMs: number) => new Deadlines<T>(timers, delayMs, isOver, expire)
+    this.#make = make // no function literal: see docs/ARCHITECTURE.md, Memory
   }
 
   add(item: T, delayMs: number): void {

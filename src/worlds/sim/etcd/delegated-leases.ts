@@ -57,7 +57,7 @@ export class DelegatedLeases {
     if (!this.#delegated.delete(delegated)) return
     const { lease, dueAt, everyMs } = delegated.request
     const validUntil = this.#validUntil(delegated)
-    lease.validUntil = () => validUntil
+    lease.validUntil = fixedAt(validUntil)
     this.#leases.giveBack(lease.id, validUntil)
     delegated.reply.answer(ok(dueAt + everyMs * this.#sent(delegated)))
   }
@@ -73,3 +73,5 @@ export class DelegatedLeases {
     return sent === 0 ? delegated.validUntil : dueAt + (sent - 1) * everyMs + lease.ttlMs
   }
 }
+
+const fixedAt = (at: number) => (): number => at
