@@ -1,6 +1,6 @@
 // A unit that runs nothing: a target, a socket, a mount. It is active once it was started.
 
-import type { Program } from '../../../runtime/operation.ts'
+import { now, type Program } from '../../../runtime/operation.ts'
 import type { Definition } from '../read/definition.ts'
 import type { RunContext, UnitRun } from './unit-run.ts'
 
@@ -33,7 +33,10 @@ export class PlainUnit implements UnitRun {
     if (!this.atRest) yield* this.#enter('inactive')
   }
 
-  *reconsider(): Program<void> {}
+  *reconsider(): Program<void> {
+    if ((yield* now()) >= this.#around.allowedUntil()) yield* this.stop()
+  }
+
   *retire(): Program<void> {}
   *run(): Program<void> {}
 

@@ -72,6 +72,7 @@ export class TriggerUnit<Definition> implements UnitRun {
   }
 
   *reconsider(): Program<void> {
+    if ((yield* now()) >= this.#around.allowedUntil()) this.#wanted = false
     if (this.#changes.messages.length === 0) yield* send(this.#changes, 'changed')
   }
 

@@ -72,6 +72,17 @@ export function stopPromises(machine: () => UnitMachine): void {
     expect([(await on.start(fenced)).kind, on.shown(free)]).toEqual(['fail', 'active/running'])
   })
 
+  promise('units without a process end with their leave too: they would start others later', machine, async (on) => {
+    const [a, timer, target] = [on.name('a.service'), on.name('a.timer'), on.name('a.target')]
+    await on.put({ [a]: service(SLEEPS), [timer]: '[Timer]\nOnActiveSec=1h\n', [target]: '[Unit]\nDescription=A\n' })
+    for (const name of [timer, target]) await on.start(name)
+    await on.reaches(timer, 'active/waiting')
+    await on.reaches(target, 'active/active')
+    const until = (await on.machine.run(time())) + CLEARLY_MS
+    await on.machine.run(on.machine.manager.allow(new Set([timer, target]), () => until))
+    for (const name of [timer, target]) await on.reaches(name, 'inactive/dead')
+  })
+
   promise('leave that grows meanwhile is not over', machine, async (on) => {
     const a = on.name('a.service')
     await on.launch(a, service(SLEEPS))
