@@ -13,6 +13,7 @@ import type { LockFact, MachineId } from '../history/event.ts'
 import { Mailbox } from '../runtime/mailbox.ts'
 import { now, type Program, receive, receiveUntil, record, sleep, spawn, wallClock } from '../runtime/operation.ts'
 import { nextLook } from '../store/contract.ts'
+import type { InFlightRequests } from './fleetlock/in-flight.ts'
 import { sleepJittered } from './jitter.ts'
 import { acquire, release, status } from './lock.ts'
 import { isHolder, mayHold, semaphoreKey } from './semaphore.ts'
@@ -34,6 +35,8 @@ export interface LocksmithConfig {
   readonly soakMs?: number
   /** Asked before each attempt at the lock, and once it has it: false while others come first. Absent: none do. */
   readonly isItsTurn?: () => Program<boolean>
+  /** What the machine asked of a FleetLock server under an earlier configuration may still free its slot. */
+  readonly underway?: Pick<InFlightRequests, 'over'> | undefined
   /** It can be configured to be in another group. */
   readonly mayMove?: boolean
   /** Absent: it may reboot at any time. */
@@ -50,6 +53,7 @@ export function* lockDaemon(
   const wanted = yield* bootGood(notices)
   yield* beforeRelease(config)
   yield* wanted ? releaseUntilSure(config) : keepReleased(config, notices)
+  if (config.underway) yield* config.underway.over()
   yield* reboot(yield* acquireInWindow(config))
 }
 

@@ -61,8 +61,9 @@ export const fleetLockConfig = (topology: Topology, tuning: Tuning): FleetLockCo
 
 /** The strategy `fleetlock`: steady once the boot is good, and a slot from the server before a reboot. */
 export function* fleetLockDaemon(context: MachineContext, notices: Mailbox<Notice>): Program<void> {
-  const { spec, tuning, os, hasStore } = context
+  const { spec, tuning, os, hasStore, underway } = context
   const client = clientOf(context)
+  const inherited = underway !== undefined && (yield* underway.any())
   const wanted = yield* bootGood(notices)
   const { reconcileMs } = tuning
   if (os && hasStore) yield* spawn('other groups', leaveOtherGroups({ ...client, machine: spec.id, reconcileMs }))
@@ -71,6 +72,7 @@ export function* fleetLockDaemon(context: MachineContext, notices: Mailbox<Notic
   const reports = new SteadyReports(context, client)
   yield* reports.make()
   if (!wanted) yield* rebootWanted(notices, reports.next, reports.make)
+  if (inherited) yield* underway.over()
   yield* acquireInWindow(context, client, reports)
   yield* reboot(context, null)
 }

@@ -1,5 +1,6 @@
 import type { MachineId } from '../../history/event.ts'
 import type { Semaphore } from '../../locksmith/semaphore.ts'
+import { hasFleetLock } from '../../machine/fleetlock.ts'
 import { machineOf, strategyOf } from '../../machine/topology.ts'
 import { hasHours } from '../../machine/window.ts'
 import { isCalm } from '../history/calm.ts'
@@ -35,8 +36,9 @@ export const rebootsAtOnce: Invariant = {
   },
 }
 
-/** One attempt that loses its race, and one that does not. */
-const patienceMs = ({ tuning }: View): number => 3 * tuning.callTimeoutMs + 2 * tuning.lockBackoffMs
+/** One attempt that loses its race, and one that does not. With FleetLock a request that was given up is waited out first. */
+const patienceMs = ({ topology, tuning }: View): number =>
+  (hasFleetLock(topology) ? 5 : 3) * tuning.callTimeoutMs + 2 * tuning.lockBackoffMs
 
 function* needsOf(view: View, withinMs: number): Generator<{ readonly need: RebootNeed; readonly begunAt: number }> {
   const ends = endsOf(view)

@@ -1,7 +1,8 @@
 // Whether a request of this machine to its FleetLock server may still be in flight. The protocol has no token that tells an old
-// request from a new one. So an operator's reboot, which takes its slot directly from the store, is refused until none is.
+// request from a new one. So an operator's reboot, which takes its slot directly from the store, is refused until none is,
+// and a daemon that was started anew waits before it takes a slot.
 
-import { now, type Program } from '../../runtime/operation.ts'
+import { now, type Program, sleepUntil } from '../../runtime/operation.ts'
 import type { Post } from './strategy.ts'
 
 export class InFlightRequests {
@@ -21,6 +22,11 @@ export class InFlightRequests {
     const outcome = yield* posted
     if (outcome.kind === 'ok') this.#doneBy = before // which says nothing of one that was given up
     return outcome
+  }
+
+  /** Waits until none can take effect any more, whichever daemon of this boot sent it. */
+  *over(): Program<void> {
+    while (yield* this.any()) yield* sleepUntil(this.#doneBy)
   }
 
   /** Whether a request was sent that has no answer yet, and that can still take effect. */
