@@ -4,7 +4,7 @@ import { held, type Invariant, violated } from '../invariant.ts'
 import { eventsOf } from '../history/kinds.ts'
 import { clock } from '../history/clock.ts'
 import type { View } from '../history/view.ts'
-import { versionsDuring } from './registry-history.ts'
+import { heardSince, versionsDuring } from './registry-history.ts'
 
 /**
  * fleet's agent once went from unit to unit, and started one before the files of all lay there and were read: systemd knew
@@ -35,7 +35,7 @@ function isForWantOfFile(view: View, { at, unit, machine, why }: EventOf<'unit.t
   if (missing === undefined) return false
   if (missing === unit) return true
   let wasThere = false
-  for (const { snapshot } of versionsDuring(view, at - 2 * view.tuning.callTimeoutMs, at).backwards()) {
+  for (const { snapshot } of versionsDuring(view, heardSince(view, at), at).backwards()) {
     const { units } = desiredOn(snapshot, machine)
     if (units.has(unit)) {
       if (!units.has(missing)) return false

@@ -5,14 +5,14 @@ import { type Copy, copiesOf } from './copies.ts'
 import { held, type Invariant, violated } from '../invariant.ts'
 import { eventsOf } from '../history/kinds.ts'
 import { clock } from '../history/clock.ts'
-import { fleetIdOf, registryAt, registryDuring, unitOf } from './registry-history.ts'
+import { fleetIdOf, heardSince, registryAt, registryDuring, unitOf } from './registry-history.ts'
 import { hasItsMetadata, isItsMachine } from '../rules/units.ts'
 import type { Violation } from '../verdict.ts'
 import type { View } from '../history/view.ts'
 
 /**
  * Judged when a machine claims a unit, by the registry at that revision. That transaction does not check machine metadata,
- * which may be out of date by two calls to the store. A global unit is not claimed, and a machine that is cut off goes by
+ * which may be out of date by as much as the machine is. A global unit is not claimed, and a machine that is cut off goes by
  * what it last heard: its metadata must have matched at some time.
  */
 export const placementRespected: Invariant = {
@@ -28,7 +28,7 @@ export const placementRespected: Invariant = {
       const unit = snapshot?.jobs.get(name)?.unit
       if (!snapshot || !unit) continue // that it is there at all is promised by no-unit-after-destroy
       if (isChoosy(unit)) judged++
-      const recent = () => [...registryDuring(view, at - 2 * view.tuning.callTimeoutMs, at), snapshot]
+      const recent = () => [...registryDuring(view, heardSince(view, at), at), snapshot]
       const why = misplaced(unit, machine, snapshot, recent)
       if (why === undefined) continue
       return violated({ says: `${machine} started ${name} at ${clock(at)}, though ${why}.`, at, events: [id] })

@@ -5,6 +5,7 @@ import type { Snapshot } from '../../fleet/snapshot.ts'
 import type { Unit } from '../../fleet/unit.ts'
 import type { MachineId } from '../../history/event.ts'
 import { machineOf } from '../../machine/topology.ts'
+import { isCalm } from '../history/calm.ts'
 import { memoised } from '../history/memo.ts'
 import { RegistryVersions } from './registry-version.ts'
 import { VersionedRegistry } from './versioned-registry.ts'
@@ -54,6 +55,17 @@ export function versionsDuring(view: View, from: number, until: number): Registr
 
 /** How long a machine may go by what the registry said before: for a TTL, after which it is fenced, and two calls. */
 export const behindMs = ({ tuning }: View): number => 1000 * (tuning.fleet?.ttlSeconds ?? 0) + 2 * tuning.callTimeoutMs
+
+/**
+ * Since when the registry may have said what a machine goes by. Undisturbed it hears within two calls. Else it may have heard nothing
+ * since the trouble began: its session can be back before its watch is.
+ */
+export function heardSince(view: View, at: number): number {
+  const stormAt = view.phases.get('storm')?.at ?? Infinity
+  let from = at
+  while (from > stormAt && !isCalm(view, Math.max(stormAt + 1, from - behindMs(view)), from)) from -= behindMs(view)
+  return from - 2 * view.tuning.callTimeoutMs
+}
 
 /** What came to be from a revision on, itself included, up to an instant. */
 export function versionsSince(view: View, revision: number, until: number): RegistryVersions {

@@ -1,18 +1,30 @@
 // A machine that stood still hears late of what happened meanwhile.
 
-import type { EventOf, MachineId } from '../../history/event.ts'
-import { eventsOf } from './kinds.ts'
+import type { MachineId } from '../../history/event.ts'
+import { eventsAmong } from './kinds.ts'
+import { memoised } from './memo.ts'
 import type { View } from './view.ts'
 
-/** Did the machine stand still at any moment between the two? */
-export function stoodStill(view: View, machine: MachineId, from: number, until: number): boolean {
-  const thaws = eventsOf(view, 'machine.thawed')
-  return eventsOf(view, 'machine.frozen').some((frozen) => {
-    if (frozen.machine !== machine || frozen.at > until) return false
-    const thawed = thaws.find((event) => event.machine === machine && event.at >= frozen.at)
-    return thawed === undefined || thawed.at >= from
-  })
+interface Spell {
+  readonly machine: MachineId
+  readonly from: number
+  until: number
 }
+
+/** In the order in which they began. Paired by the history's order: one may begin in the millisecond in which another ends. */
+const spellsOf = memoised((view): readonly Spell[] => {
+  const spells: Spell[] = []
+  for (const { kind, machine, at } of eventsAmong(view, 'machine.frozen', 'machine.thawed')) {
+    const open = spells.findLast((spell) => spell.machine === machine)
+    if (kind === 'machine.frozen') spells.push({ machine, from: at, until: Infinity })
+    else if (open) open.until = at
+  }
+  return spells
+})
+
+/** Did the machine stand still at any moment between the two? */
+export const stoodStill = (view: View, machine: MachineId, from: number, until: number): boolean =>
+  spellsOf(view).some((spell) => spell.machine === machine && spell.from <= until && spell.until >= from)
 
 /**
  * The first instant from `at` on at which none of these machines stands still, or did so less than `fenceMs` before: so long it has
@@ -20,16 +32,9 @@ export function stoodStill(view: View, machine: MachineId, from: number, until: 
  */
 export function movesFrom(view: View, machines: readonly MachineId[], at: number): number {
   const graceMs = view.tuning.fleet?.fenceMs ?? 0
-  const spells = eventsOf(view, 'machine.frozen').filter(({ machine }) => machines.includes(machine))
-  const thaws = eventsOf(view, 'machine.thawed')
   let instant = at
-  for (const frozen of spells) {
-    const ends = endOfSpell(frozen, thaws) + graceMs
-    if (frozen.at <= instant && instant < ends) instant = ends
+  for (const { machine, from, until } of spellsOf(view)) {
+    if (machines.includes(machine) && from <= instant && instant < until + graceMs) instant = until + graceMs
   }
   return instant
-}
-
-function endOfSpell(frozen: EventOf<'machine.frozen'>, thaws: readonly EventOf<'machine.thawed'>[]): number {
-  return thaws.find(({ machine, at }) => machine === frozen.machine && at >= frozen.at)?.at ?? Infinity
 }

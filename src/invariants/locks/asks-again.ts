@@ -35,6 +35,8 @@ const isFree = ({ versions }: View, group: string, at: number): boolean =>
 /** Each refusal, and until when nothing more was heard of its lock daemon. What may have stopped the daemon ends the wait too. */
 function* waitsIn(view: View): Generator<{ readonly busy: Busy; readonly until: number }> {
   const waiting = new Map<MachineId, Busy>()
+  /** Until then a server may be at a request that was held up, and whose sender has other plans. */
+  let staleUntil = -Infinity
   for (const event of eventsAmong(view, 'lock.busy', 'store.leader', ...LOCK_NEWS, ...MACHINE_NEWS, ...STEPS)) {
     const ended = endedBy(event, waiting)
     for (const machine of ended) {
@@ -42,29 +44,33 @@ function* waitsIn(view: View): Generator<{ readonly busy: Busy; readonly until: 
       if (busy) yield { busy, until: event.at }
       waiting.delete(machine)
     }
-    // who comes after others does not ask while those come first
+    if (HOLDS_UP.has(event.kind)) staleUntil = event.at + 4 * view.tuning.callTimeoutMs
     if (event.kind !== 'lock.busy') continue
-    const isOfDaemon = event.source.startsWith(`${event.by}.`) || isOfServer(event)
+    const isOfDaemon = event.source.startsWith(`${event.by}.`) || (isOfServer(event) && event.at > staleUntil)
+    // who comes after others does not ask while those come first
     if (isOfDaemon && machineOf(view.topology, event.by)?.after === undefined) waiting.set(event.by, event)
   }
   for (const busy of waiting.values()) yield { busy, until: view.endedAt }
 }
 
 /** A FleetLock server tells of whoever asks it. */
-const isOfServer = ({ source }: Busy): boolean => source.startsWith(`${FLEETLOCK_HOST}.`)
+const isOfServer = ({ source }: News): boolean => source.startsWith(`${FLEETLOCK_HOST}.`)
 
 /** The machines whose waits may have been cut short, or may begin anew, with this event. */
 function endedBy(event: News, waiting: ReadonlyMap<MachineId, Busy>): readonly MachineId[] {
   if (event.source === 'conductor') return [...waiting.keys()]
   // a server that has no answer from its store does not always say who had asked it
-  if (event.kind === 'store.leader')
+  if (event.kind === 'store.leader' || (event.kind === 'lock.unread' && isOfServer(event)))
     return [...waiting].flatMap(([machine, busy]) => (isOfServer(busy) ? [machine] : []))
   return [machineIn(event)]
 }
 
+const HOLDS_UP: ReadonlySet<string> = new Set(['step.witnessed', 'step.mended', 'lock.window-closed'])
+
 const LOCK_NEWS = ['lock.unread', 'lock.attempt', 'lock.window-closed', 'lock.granted'] as const
 const MACHINE_NEWS = [
   ...(['machine.configured', 'program.crashed', 'reboot.started'] as const),
+  'answer.lost' as const, // of a request that never arrives no server tells
   ...(['machine.off', 'machine.frozen', 'machine.thawed'] as const),
 ]
 const STEPS = ['step.applied', 'step.witnessed', 'step.mended', 'operator.answered'] as const

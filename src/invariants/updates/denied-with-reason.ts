@@ -5,6 +5,7 @@ import type { Instance } from '../../updates/rollout/instance.ts'
 import type { Policy } from '../../updates/rollout/policy.ts'
 import { clock } from '../history/clock.ts'
 import { eventsAmong, hasSlots } from '../history/kinds.ts'
+import { stoodStill } from '../history/stood-still.ts'
 import type { View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
 import { instancesOf } from './instances.ts'
@@ -18,7 +19,7 @@ interface Denial {
 
 /**
  * `rollout-rate` is the other half: that no more are granted. Counted from the store's documents, and only where none of them
- * had changed for a call's time, so that it is plain what the server went by.
+ * had changed for a call's time, so that it is plain what the server went by. A machine that stood still tells of an old answer.
  */
 export const deniedWithReason: Invariant = {
   id: 'denied-with-reason',
@@ -27,7 +28,8 @@ export const deniedWithReason: Invariant = {
   cases: 'denial',
   judge: (view) =>
     each(denialsOf(view), ({ checked: { machine, track, why, at, id }, heldUntil }) => {
-      if (at - view.tuning.callTimeoutMs <= heldUntil) return undefined
+      const askedAt = at - view.tuning.callTimeoutMs
+      if (askedAt <= heldUntil || stoodStill(view, machine, askedAt, at)) return undefined
       const since = heldUntil === -Infinity ? 'that did not hold' : `that had held only until ${clock(heldUntil)}`
       return {
         says: `${machine} of ${track} was denied its update at ${clock(at)} for ${why}, and ${since}.`,

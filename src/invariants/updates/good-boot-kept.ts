@@ -9,7 +9,10 @@ export const goodBootKept: Invariant = {
   nature: 'safety',
   cases: 'boot',
   judge(view) {
-    const next = everyBootOf(view).filter(({ previous, updated }) => previous?.good && !updated)
+    // what an earlier boot wrote a later one may put on top, and lose its power before it says so
+    const next = everyBootOf(view).filter(
+      ({ previous, updated, fresh, written }) => previous?.good && !updated && !(fresh && written),
+    )
     return each(next, (boot) => {
       const { event, previous } = boot
       if (!previous?.good || previous.event.slot === event.slot) return undefined

@@ -35,9 +35,14 @@ export const grantHeard: Invariant = {
 /** What each machine heard first after it was granted an update. */
 function* answersTo(view: View): Generator<Answer> {
   const open = new Map<MachineId, EventOf<'rollout.granted'>>()
-  for (const event of eventsAmong(view, 'rollout.granted', 'update.checked')) {
+  for (const event of eventsAmong(view, 'rollout.granted', 'update.checked', 'update.installed')) {
     if (event.kind === 'rollout.granted') {
       open.set(event.machine, event)
+      continue
+    }
+    if (event.kind === 'update.installed') {
+      // it has the release from another track, and an engine that starts says so
+      if (open.get(event.machine)?.version === event.version) open.delete(event.machine)
       continue
     }
     if (event.result === 'no-answer') continue
