@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { COMBINATIONS, finds, nextTurn, table, type Turn, withTurn } from '../scripts/soak-plan.ts'
+import { COMBINATIONS, finds, heldFor, nextTurn, table, type Turn, withTurn } from '../scripts/soak-plan.ts'
 
 const NOBODY: ReadonlySet<number> = new Set()
 const held = { seconds: 60, schedules: 1_500, virtualMs: 86_400_000 }
@@ -39,4 +39,15 @@ test('its table adds up each combination, and names the run of each find', () =>
     /--pace quick +--updates never +--fleet never +3,000 schedules +2\.0 virtual days +2\.0 min +1 find$/,
   )
   expect(lines[27]).toBe('found  reboot-limit, seed 1, commit a: reports/soak/seed-1')
+})
+
+test('a new soak begins at a seed of its own, and one that goes on does not', () => {
+  expect(nextTurn([], NOBODY, 'a', 4_000)).toEqual({ ...COMBINATIONS[0], seed: 4_000, commit: 'a' })
+  expect(nextTurn(after(3), NOBODY, 'a', 4_000).seed).toBe(4)
+})
+
+test('only what was hunted on the same commit adds up', () => {
+  const turns = withTurn(after(30), { ...nextTurn(after(30), NOBODY, 'b'), ended: { ...held, found: 'no-crash' } })
+  expect(heldFor(turns, 'a')).toBe('commit a: 45,000 schedules in 0.50 core-hours, 0 finds')
+  expect(heldFor(turns, 'b')).toBe('commit b: 1,500 schedules in 0.02 core-hours, 1 find')
 })

@@ -34,11 +34,11 @@ export interface Turn extends Combination {
 }
 
 /** The turn to take now: one that never ended and that nobody is at, else the next combination with the next seed. */
-export function nextTurn(turns: readonly Turn[], underWay: ReadonlySet<number>, commit: string): Turn {
+export function nextTurn(turns: readonly Turn[], underWay: ReadonlySet<number>, commit: string, firstSeed = 1): Turn {
   const left = turns.find(({ seed, ended }) => ended === undefined && !underWay.has(seed))
   if (left) return { ...left, commit }
-  const seed = Math.max(0, ...turns.map((turn) => turn.seed)) + 1
-  const combination = COMBINATIONS[(seed - 1) % COMBINATIONS.length] as Combination
+  const seed = (turns.at(-1)?.seed ?? firstSeed - 1) + 1
+  const combination = COMBINATIONS[turns.length % COMBINATIONS.length] as Combination
   return { ...combination, seed, commit }
 }
 
@@ -73,4 +73,12 @@ export function table(turns: readonly Turn[]): string {
     ({ seed, commit, ended }) => `found  ${ended?.found}, seed ${seed}, commit ${commit}: ${ended?.directory}`,
   )
   return [...lines, ...found].join('\n')
+}
+
+/** What all soaks of this commit come to: those of other code say nothing of it. */
+export function heldFor(turns: readonly Turn[], commit: string): string {
+  const own = turns.filter((turn) => turn.commit === commit)
+  const sum = (of: 'seconds' | 'schedules') => own.reduce((all, { ended }) => all + (ended?.[of] ?? 0), 0)
+  const hunted = `${thousands(sum('schedules'))} schedules in ${(sum('seconds') / 3_600).toFixed(2)} core-hours`
+  return `commit ${commit}: ${hunted}, ${count(finds(own).length, 'find')}`
 }

@@ -4,12 +4,13 @@
 //   npm run soak -- --hours 8           or --core-hours 8, for all cores together
 //   npm run soak -- --cores 1 --slice 60        one hunt at a time, of a minute each
 import { execFileSync, spawn } from 'node:child_process'
+import { randomInt } from 'node:crypto'
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { parseResult } from '../src/reporting/result-codec.ts'
-import { type Ended, finds, nextTurn, table, type Turn, withTurn } from './soak-plan.ts'
+import { type Ended, finds, heldFor, nextTurn, table, type Turn, withTurn } from './soak-plan.ts'
 
 const root = join(import.meta.dirname, '..')
 const folder = join('reports', 'soak')
@@ -40,6 +41,9 @@ const until = Date.now() + hours * 3_600_000
 const git = (...args: readonly string[]): string => execFileSync('git', args, { cwd: root, encoding: 'utf8' }).trim()
 const commit = `${git('rev-parse', '--short', 'HEAD')}${git('status', '--porcelain') === '' ? '' : ' and changes'}`
 
+/** Of a soak that goes on from none: in a new checkout it would look at the same schedules as every soak before it. */
+const firstSeed = randomInt(2 ** 30)
+
 let turns = existsSync(stateFile) ? (JSON.parse(readFileSync(stateFile, 'utf8')) as readonly Turn[]) : []
 const before = new Set(turns.filter(({ ended }) => ended).map(({ seed }) => seed))
 const underWay = new Set<number>()
@@ -67,7 +71,7 @@ function tidy(): void {
 async function take(turn: Turn, seconds: number): Promise<Ended | undefined> {
   const { seed, pace, updates, fleet } = turn
   const directory = join(folder, `seed-${seed}-${process.pid}`) // a hunt may outlive a soak that was killed
-  const options = { seed, seconds, pace, updates, fleet, out: directory }
+  const options = { seed, seconds, pace, updates, fleet, workers: 1, out: directory }
   const typed = Object.entries(options).flatMap(([name, value]) => [`--${name}`, String(value)])
   const child = spawn(process.execPath, [join(root, 'src/cli/main.ts'), 'hunt', ...typed], {
     cwd: root,
@@ -105,7 +109,7 @@ async function work(): Promise<void> {
   for (;;) {
     const seconds = Math.min(sliceSeconds, (until - Date.now()) / 1000)
     if (seconds < 1 || stopped.signal.aborted) return
-    const turn = nextTurn(turns, underWay, commit)
+    const turn = nextTurn(turns, underWay, commit, firstSeed)
     underWay.add(turn.seed)
     keep(turn)
     const ended = await take(turn, seconds)
@@ -119,6 +123,6 @@ for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal
 tidy()
 await Promise.all(Array.from({ length: cores }, work))
 const now = turns.filter(({ seed }) => !before.has(seed))
-if (now.some(({ ended }) => ended)) console.log(table(now))
+if (now.some(({ ended }) => ended)) console.log(`${table(now)}\n${heldFor(turns, commit)}`)
 if (stopped.signal.aborted) console.log('interrupted: what was under way is hunted again next time')
 process.exitCode = finds(now).length > 0 ? 1 : stopped.signal.aborted ? 130 : 0
