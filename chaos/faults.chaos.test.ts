@@ -61,7 +61,18 @@ const updateFaults: readonly (readonly Step[])[] = [
     { when: afterGrant(0), do: 'impair-updates', how: 'down', forMs: 1500 },
     { when: afterGrant(4000), do: 'impair-updates', how: 'slow', forMs: 1500 },
   ],
-  [{ when: at, do: 'replace-machine', machine: 'm1', forMs: 1000 }],
+  [
+    { when: at, do: 'replace-machine', machine: 'm1', forMs: 1000 },
+    {
+      when: { on: 'rollout.granted', machine: 'm0', plusMs: 0 },
+      do: 'lose-answer',
+      machine: 'm0',
+      calls: 'disk',
+      applied: true,
+      count: 1,
+      forMs: 8000,
+    },
+  ],
   [
     { when: afterGrant(0), do: 'fill-disk', machine: 'm0', forMs: 2000 },
     { when: afterGrant(0), do: 'crash-daemon', machine: 'm1', daemon: 'update engine', forMs: 1000 },

@@ -94,6 +94,15 @@ const ANY: Situations = {
   'members that are far from each other': [4, some('slow-peers')],
   'a machine that is replaced under its name': [4, some('replace-machine')],
   'requests that arrive when their caller has given them up': [10, some('lose-answer', ({ lateMs = 0 }) => lateMs > 0)],
+  'a lossy link': [10, some('lose-answer', ({ oneIn }) => oneIn !== undefined)],
+  'a fault that strikes while a program does something again': [
+    10,
+    ({ steps }) => steps.some(({ when }) => 'nth' in when),
+  ],
+  'a FleetLock server that all ask': [
+    6,
+    ({ topology }) => topology.machines.every(({ strategy }) => strategy === 'fleetlock'),
+  ],
   'a slot that is held for long': [6, slotHeldLong],
   'a slot that is held for long, and freed': [3, (one) => slotHeldLong(one) && some('unlock')(one)],
 }
@@ -107,6 +116,7 @@ const UPDATES: Situations = {
   'power that fails again and again': [4, powerFailsOften],
   'updates that are switched off': [2, some('configure', ({ text = '' }) => text.includes('SERVER=disabled'))],
   'a release that hangs': [8, some('publish', ({ behaviour }) => behaviour === 'hangs')],
+  'writes to a disk that are lost': [10, some('lose-answer', ({ calls }) => calls === 'disk')],
   'office hours': [6, some('set-policy', ({ policy }) => policy.officeHours === true)],
   'a release that is barred from channels': [2, some('blacklist', ({ channels }) => channels.length > 0)],
   'a file that a daemon refuses, and then one that is right': [6, configuredAgain],

@@ -1,5 +1,6 @@
 // Schedules that once broke a promise of the reference. Each was found by a hunt; what it was is mended, and stays so.
 
+import { readdirSync, readFileSync } from 'node:fs'
 import { expect, test } from '@jest/globals'
 import { violatedBy } from '../src/harness/judge.ts'
 import { runTrialNow } from '../src/harness/trial.ts'
@@ -7,6 +8,7 @@ import { reference } from '../src/machine/reference.ts'
 import { hasUpdates, type Topology } from '../src/machine/topology.ts'
 import { QUICK, QUICK_UPDATES } from '../src/machine/tuning.ts'
 import { cluster } from '../src/schedule/arbitrary.ts'
+import { parseSchedule } from '../src/schedule/codec.ts'
 import { fleetTimes } from '../src/schedule/fleet-arbitrary.ts'
 import type { Schedule, Step } from '../src/schedule/schedule.ts'
 import { simWorld } from '../src/worlds/sim/sim-world.ts'
@@ -139,6 +141,18 @@ test.each(Object.entries(found))('%s', (_, { topology, seeds, steps }) => {
     expect([seed, violatedBy(judgement)]).toEqual([seed, []])
   }
 })
+
+/** Finds as they were shrunk, which need their own cluster, times or seed. */
+const FILES = new URL('once-broken/', import.meta.url)
+
+test.each(readdirSync(FILES).map((name) => parseSchedule(readFileSync(new URL(name, FILES), 'utf8'))))(
+  '$about',
+  (schedule) => {
+    const { judgement } = runTrialNow(simWorld, schedule, reference)
+    expect(violatedBy(judgement)).toEqual([])
+    expect(judgement.verdict).not.toBe('harness-fault')
+  },
+)
 
 const withFleet = (machine: Topology['machines'][number]): Topology['machines'][number] =>
   machine.roles.includes('worker') ? { ...machine, fleet: { metadata: {} } } : machine

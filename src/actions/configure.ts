@@ -113,12 +113,17 @@ function textOf({ channel, strategy, window, text }: Configure): string {
   return [...lines, BY_SEATRIAL].join('')
 }
 
-function configurations({ id, group, roles }: MachineSpec, { topology }: Setting): fc.Arbitrary<Configure> {
+function configurations(
+  { id, group, roles, strategy: own }: MachineSpec,
+  { topology }: Setting,
+): fc.Arbitrary<Configure> {
   const head = { do: fc.constant('configure' as const), machine: fc.constant(id) }
-  // Only strategies that are sound where they are drawn: a worker's best effort breaks promises by itself.
+  // Only strategies that are sound where they are drawn. A worker's best effort breaks promises by itself, and so does leaving a
+  // FleetLock server while that stands still: it frees the machine's slot whenever it goes on.
   const strategies: Strategy[] = ['off']
-  if (membersOf(topology).length > 0) strategies.push('etcd-lock')
-  if (roles.includes('etcd')) strategies.push('best-effort')
+  const asksStore = own !== 'fleetlock' && membersOf(topology).length > 0
+  if (asksStore) strategies.push('etcd-lock')
+  if (asksStore && roles.includes('etcd')) strategies.push('best-effort')
   if (group !== '' && topology.machines.some(({ strategy }) => strategy === 'fleetlock')) strategies.push('fleetlock')
   const strategy = fc.constantFrom(...strategies)
   const keys = { requiredKeys: ['do', 'machine', 'channel'] as ('do' | 'machine' | 'channel')[] }

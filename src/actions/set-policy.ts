@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { z } from 'zod'
-import { hasUpdates } from '../machine/topology.ts'
+import { hasUpdates, type Topology } from '../machine/topology.ts'
 import type { Tuning } from '../machine/tuning.ts'
 import { noUpdateServer } from '../steps/missing.ts'
 import { type Policy, policyProblem, SEEDED_POLICY } from '../updates/rollout/policy.ts'
@@ -55,7 +55,7 @@ export const setPolicyAction: Action<SetPolicy> = {
     .describe('Changes how fast and when a group gets updates'),
   arbitrary: ({ topology, tuning }) =>
     hasUpdates(topology)
-      ? fc.record({ do: fc.constant('set-policy' as const), track: drawnChannel, policy: policies(tuning) })
+      ? fc.record({ do: fc.constant('set-policy' as const), track: tracksOf(topology), policy: policies(tuning) })
       : undefined,
   words: ({ track, policy }) => {
     const fields = Object.entries(policy).map(([field, value]) => `${field} ${JSON.stringify(value)}`)
@@ -64,14 +64,27 @@ export const setPolicyAction: Action<SetPolicy> = {
   notApplicable: (_, topology) => noUpdateServer(topology),
   rare: true,
   refersTo: { track: 'channel' },
-  simpler: fewerFields,
+  simpler: (step) => [...fewerFields(step), ...rounderLimits(step)],
   apply: ({ track, policy }, { tuning }) => administered('policy', { track, policy: { ...policy } }, tuning),
 }
+
+/** Mostly one that machines follow. */
+const tracksOf = ({ machines }: Topology): fc.Arbitrary<string> =>
+  fc.oneof(
+    { weight: 5, arbitrary: fc.constantFrom(...machines.flatMap(({ channel }) => channel ?? [])) },
+    { weight: 1, arbitrary: drawnChannel },
+  )
 
 function fewerFields({ policy, ...step }: SetPolicy): readonly SetPolicy[] {
   const fields = Object.entries(policy)
   if (fields.length === 1) return []
   return fields.map((dropped) => ({ ...step, policy: Object.fromEntries(fields.filter((each) => each !== dropped)) }))
+}
+
+function rounderLimits({ policy, ...step }: SetPolicy): readonly SetPolicy[] {
+  const times = [1_000, 2_000, 5_000, 10_000].flatMap((ms) => [{ periodMs: ms }, { updateTimeoutMs: ms }])
+  const limits = [{ maxUpdatesPerPeriod: 1 }, { maxUpdatesPerPeriod: 2 }, ...times]
+  return limits.map((limit) => ({ ...step, policy: { ...policy, ...limit } }))
 }
 
 /** On the calendars of drawn schedules it is just before nine there, or before five; or night. */

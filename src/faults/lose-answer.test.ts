@@ -3,7 +3,7 @@ import { runTrialNow } from '../harness/trial.ts'
 import type { Event } from '../history/event.ts'
 import { reference } from '../machine/reference.ts'
 import type { Topology } from '../machine/topology.ts'
-import { QUICK, type Tuning } from '../machine/tuning.ts'
+import { QUICK, QUICK_UPDATES, type Tuning } from '../machine/tuning.ts'
 import { cluster } from '../schedule/arbitrary.ts'
 import { fleetTimes } from '../schedule/fleet-arbitrary.ts'
 import type { Step } from '../schedule/schedule.ts'
@@ -22,8 +22,9 @@ function trial(
   machines = topology,
   tuning: Tuning = QUICK,
   at = 0,
+  then = ask,
 ): readonly Event[] {
-  const steps: readonly Step[] = [{ when: { at }, do: 'lose-answer', machine: 'm3', ...lose }, ask]
+  const steps: readonly Step[] = [{ when: { at }, do: 'lose-answer', machine: 'm3', ...lose }, then]
   const schedule = { ...({ seatrial: 'schedule', version: 1, seed: 1 } as const), topology: machines, tuning, steps }
   const { recording, judgement } = runTrialNow(simWorld, schedule, reference)
   expect(judgement.verdict).toBe('holds')
@@ -79,6 +80,29 @@ test('keep-alives that nobody simulated one by one are lost as others are', () =
   expect(events.some((event) => event.kind === 'fleet.fenced' && event.machine === 'm3')).toBe(true)
 })
 
+test('a lossy link takes some calls, and lets others through', () => {
+  const [idle, lose] = [
+    worker({ fleet: { metadata: {} }, strategy: 'off' }),
+    { calls: 'writes', applied: false, forMs: 12_000 } as const,
+  ]
+  const [some, all] = [{ ...lose, oneIn: 4 }, lose].map((each) => trial(each, idle, fleetTimes(QUICK), 1_000))
+  expect(lostIn(some!)).toContain('lease-keep-alive: false')
+  expect([some!, all!].map((events) => events.some(({ kind }) => kind === 'fleet.fenced'))).toEqual([false, true])
+})
+
+test.each([true, false])('a write to the disk ends in unknown (applied: %s)', (applied) => {
+  const events = trial(
+    { calls: 'disk', applied, count: 1, forMs: 3_000 },
+    worker({ channel: 'alpha' }),
+    QUICK_UPDATES,
+    1_000,
+    { when: { at: 1_100 }, do: 'configure', machine: 'm3', strategy: 'off' },
+  )
+  expect(lostIn(events)).toEqual([`write of the file update.conf: ${applied}`])
+  // the machine finds out which it was
+  expect(events.find(({ kind }) => kind === 'operator.answered')).toMatchObject({ outcome: applied ? 'ok' : 'fail' })
+})
+
 test('it says what is lost, and of whom', () => {
   const step: LoseAnswer = { do: 'lose-answer', machine: 'm1', calls: 'writes', applied: true, count: 1, forMs: 1 }
   expect(describeOperation(step)).toContain("lose the answer to m1's next write to the store")
@@ -89,6 +113,10 @@ test('it says what is lost, and of whom', () => {
   expect(loseAnswerFault.words({ ...step, lateMs: 40 })).toBe(
     "lose the answer to m1's next write to the store, and do it 40 ms later",
   )
+  expect(loseAnswerFault.words({ ...step, calls: 'disk', applied: false, oneIn: 3, count: undefined })).toBe(
+    "lose one in 3 of m1's writes to its disk",
+  )
+  expect(loseAnswerFault.notApplicable?.({ ...step, calls: 'disk', lateMs: 5 }, topology)).toMatch(/expected no lateMs/)
   expect(loseAnswerFault.notApplicable?.({ ...step, machine: 'm3', calls: 'requests' }, topology)).toBe(
     '"m3" asks neither a FleetLock nor an update server',
   )

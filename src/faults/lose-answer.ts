@@ -9,7 +9,7 @@ import { machineOf, type MachineSpec, membersOf, type Topology } from '../machin
 import type { Tuning } from '../machine/tuning.ts'
 import { firstOf, type Program } from '../runtime/operation.ts'
 import { forMsField, machineField } from '../steps/fields.ts'
-import { noMembers } from '../steps/missing.ts'
+import { noMembers, noUpdateEngineOn } from '../steps/missing.ts'
 import { awaitEvent, loseAnswers } from '../worlds/world.ts'
 import { duration } from './duration.ts'
 import type { Fault, Observation } from './fault.ts'
@@ -30,49 +30,64 @@ export const loseAnswerFault: Fault<LoseAnswer> = {
       machine: machineField,
       calls: z
         .enum(CALLS)
-        .describe('Its writes to the store, its reads, or its requests to the update server and the FleetLock server'),
+        .describe(
+          'Its writes to the store, its reads, its requests to the update server and the FleetLock server, or its writes to its disk',
+        ),
       applied: z.boolean().describe('Whether what it asks for is done all the same'),
       lateMs: z
         .int()
         .positive()
         .optional()
         .describe('So many milliseconds later it is done, when the machine has gone on. Absent: at once'),
+      oneIn: z.int().min(2).optional().describe('Chance takes one in so many, as on a lossy link. Absent: each'),
       count: z.int().positive().optional().describe('How many at most. Absent: all'),
       forMs: forMsField,
     })
     .describe('Calls of the machine are not answered, though nothing is wrong with the way'),
   arbitrary: ({ topology, tuning }) => {
-    const possible = topology.machines.flatMap((spec) => callsOf(spec, topology).map((calls) => ({ spec, calls })))
-    if (possible.length === 0) return undefined
-    return fc
-      .record({
-        at: fc.constantFrom(...possible),
-        fate: fateOfLost(tuning),
-        count: fc.option(fc.integer({ min: 1, max: MOST_COUNTED }), { nil: undefined, freq: 3 }),
-        forMs: duration(tuning),
-      })
-      .map(({ at: { spec, calls }, fate, count, forMs }) => ({
-        ...({ do: 'lose-answer', machine: spec.id, calls, ...fate } as const),
-        ...(count === undefined ? {} : { count }),
-        forMs,
-      }))
+    const callers = topology.machines.filter((spec) => callsOf(spec, topology).length > 0)
+    if (callers.length === 0) return undefined
+    return fc.constantFrom(...callers).chain((spec) =>
+      fc
+        .record({
+          lost: lostCalls(callsOf(spec, topology), tuning),
+          count: fc.option(fc.integer({ min: 1, max: MOST_COUNTED }), { freq: 3 }),
+          forMs: duration(tuning),
+        })
+        .map(({ lost, count, forMs }) => ({
+          do: 'lose-answer',
+          machine: spec.id,
+          ...lost,
+          ...(count && { count }),
+          forMs,
+        })),
+    )
   },
-  words: ({ machine, calls, applied, lateMs, count }) => {
+  words({ machine, calls, applied, lateMs, oneIn, count }) {
     const late = applied && lateMs !== undefined ? `, and do ${count === 1 ? 'it' : 'them'} ${lateMs} ms later` : ''
-    return `lose ${applied ? (count === 1 ? 'the answer to ' : 'the answers to ') : ''}${machine}'s ${numbered(count, calls)}${late}`
+    const which =
+      oneIn === undefined
+        ? `${machine}'s ${numbered(count, calls)}`
+        : `one in ${oneIn} of ${machine}'s ${numbered(undefined, calls)}${count === undefined ? '' : ` (${count} at most)`}`
+    return `lose ${applied ? (count === 1 ? 'the answer to ' : 'the answers to ') : ''}${which}${late}`
   },
-  notApplicable({ machine, calls }, topology) {
+  notApplicable({ machine, calls, lateMs }, topology) {
+    if (calls === 'disk') return lateMs === undefined ? noUpdateEngineOn(machine, topology) : IN_ORDER
     if (calls !== 'requests') return noMembers(topology)
     const spec = machineOf(topology, machine)
     return spec && !hasServer(spec) ? `"${machine}" asks neither a FleetLock nor an update server` : undefined
   },
-  simpler: ({ lateMs, ...step }) => [
-    ...(lateMs === undefined ? [] : [step]),
-    ...(step.count === 1 ? [] : [{ ...step, ...(lateMs !== undefined && { lateMs }), count: 1 }]),
-  ],
+  simpler(step) {
+    const [{ lateMs, ...atOnce }, { oneIn, ...each }] = [step, step]
+    return [
+      ...(lateMs === undefined ? [] : [atOnce]),
+      ...(oneIn === undefined ? [] : [each]),
+      ...(step.count === 1 ? [] : [{ ...each, count: 1 }]),
+    ]
+  },
   targets: ({ machine }) => [`the answers to ${machine}`],
-  *apply({ machine, calls, applied, lateMs, count }, { tuning }) {
-    yield* loseAnswers(machine, { calls, applied, lateMs, count })
+  *apply({ machine, calls, applied, lateMs, oneIn, count }, { tuning }) {
+    yield* loseAnswers(machine, { calls, applied, lateMs, oneIn, count })
     return {
       *begun() {
         const first = yield* firstOf({ lost: lostBy(machine), tried: untilTried(machine, calls, 'lost', tuning) })
@@ -88,14 +103,20 @@ export const loseAnswerFault: Fault<LoseAnswer> = {
   },
 }
 
-/** What becomes of a call whose caller hears nothing: it never arrives, it is done at once, or when its caller has gone on. */
-export const fateOfLost = ({ callTimeoutMs }: Tuning): fc.Arbitrary<Pick<LostAnswers, 'applied' | 'lateMs'>> =>
-  fc.oneof(
-    fc.constant({ applied: false }),
-    fc.constant({ applied: true }),
-    // no longer than what a request may take that its caller has given up
-    fc.integer({ min: 1, max: Math.ceil(callTimeoutMs / 2) }).map((lateMs) => ({ applied: true, lateMs })),
-  )
+const IN_ORDER = 'a disk keeps the order of its writes, expected no lateMs'
+
+/** One of these kinds of calls, and what becomes of them: they never arrive, are done at once, or when their caller has gone on. */
+export const lostCalls = (among: readonly Calls[], { callTimeoutMs }: Tuning): fc.Arbitrary<LostAnswers> =>
+  fc
+    .record({
+      calls: fc.constantFrom(...among),
+      fate: fc.constantFrom('never', 'at once', 'late'),
+      // no longer than what a request may take that its caller has given up
+      lateMs: fc.integer({ min: 1, max: Math.ceil(callTimeoutMs / 2) }),
+    })
+    .map(({ calls, fate, lateMs }) =>
+      fate === 'late' && calls !== 'disk' ? { calls, applied: true, lateMs } : { calls, applied: fate === 'at once' },
+    )
 
 /** With more of them it is as if the machine were cut off. */
 const MOST_COUNTED = 3
@@ -104,6 +125,7 @@ const WORDS: Readonly<Record<Calls, readonly [one: string, to: string]>> = {
   writes: ['write', 'to the store'],
   reads: ['read', 'of the store'],
   requests: ['request', 'to a server'],
+  disk: ['write', 'to its disk'],
 }
 
 function numbered(count: number | undefined, calls: Calls): string {
@@ -117,6 +139,7 @@ const hasServer = ({ strategy, channel }: MachineSpec): boolean => strategy === 
 const callsOf = (spec: MachineSpec, topology: Topology): readonly Calls[] => [
   ...(membersOf(topology).length > 0 ? (['writes', 'writes', 'reads'] as const) : []),
   ...(hasServer(spec) ? (['requests'] as const) : []),
+  ...(spec.channel === undefined ? [] : (['disk'] as const)),
 ]
 
 /** One of the machine's own calls is lost. */

@@ -43,7 +43,8 @@ export function* runStep(
 function* due(storm: Storm, { when }: Step, after: Task<void> | undefined): Program<void> {
   if ('at' in when) yield* sleep(when.at)
   else {
-    yield* awaitEvent((event) => triggers(event, when.on, when.machine), when.on)
+    let left = when.nth ?? 1
+    yield* awaitEvent((event) => triggers(event, when.on, when.machine) && --left === 0, when.on)
     storm.activated()
     yield* sleep(when.plusMs)
   }

@@ -9,8 +9,11 @@ import { type Daemon, DAEMONS } from './platform.ts'
 /** The name under which every machine serves its control. */
 export const CONTROL = 'control'
 
-/** What changes the store, keep-alives included; what reads it; what goes to the update server or the FleetLock server. */
-export const CALLS = ['writes', 'reads', 'requests'] as const
+/**
+ * What changes the store, keep-alives included; what reads it; what goes to the update server or the FleetLock server; what writes
+ * a file of the machine's disk.
+ */
+export const CALLS = ['writes', 'reads', 'requests', 'disk'] as const
 export type Calls = (typeof CALLS)[number]
 
 /** What a machine's control asks of the rest of it. Each says what its asker is told, and what is done after that. */

@@ -1,5 +1,6 @@
 // Calls of a machine that end in `unknown` though its store, its servers and the way to them are sound: the connection is reset
-// while a request or its answer is on its way. Both worlds put this between a machine's programs and their ports.
+// while a request or its answer is on its way, to a disk as to a server. Both worlds put this between a machine's programs and
+// their ports.
 
 import type { MachineFact, MachineId } from '../history/event.ts'
 import type { Host, Port, Reply } from '../runtime/host.ts'
@@ -7,7 +8,7 @@ import { ok, type Outcome, unknown } from '../runtime/operation.ts'
 import { WIRE_PORT, type WireRequest } from '../runtime/wire.ts'
 import { STORE_PORT, type StoreEnvelope, type StoreRequest } from '../store/contract.ts'
 import { isReadOnly } from '../store/txn.ts'
-import { UPDATES_PORT, type UpdatesRequest } from '../updates/engine/ports.ts'
+import { DISK_PORT, type DiskRequest, UPDATES_PORT, type UpdatesRequest } from '../updates/engine/ports.ts'
 import type { Calls } from './control.ts'
 import { FLEETLOCK_PORT, type FleetLockPost } from './fleetlock.ts'
 import { PROBE } from './store-room.ts'
@@ -18,6 +19,8 @@ export interface LostAnswers {
   readonly applied: boolean
   /** What is asked for is done so many milliseconds after its caller was told that nobody knows; absent: before. */
   readonly lateMs?: number | undefined
+  /** Chance takes one in so many; absent: each. */
+  readonly oneIn?: number | undefined
   /** How many at most; absent: all. */
   readonly count?: number | undefined
 }
@@ -34,6 +37,8 @@ export interface Losses {
   readonly inForce: () => { readonly how: LostAnswers; readonly lost: number } | undefined
   /** One more was lost. */
   readonly count: () => void
+  /** An integer from 0 up to, but not including, `bound`. */
+  readonly random: (bound: number) => number
   readonly record: (fact: MachineFact) => void
   readonly later: (ms: number, then: () => void) => void
 }
@@ -74,7 +79,7 @@ class LosingPort {
     const lateMs = how?.applied === true ? how.lateMs : undefined
     if (isDelegation(raw)) this.#delegate(raw, reply)
     else if (this.#takes(raw, lateMs !== undefined)) this.#reset(raw, reply, lateMs)
-    else this.#port(raw, new Deaf(reply, () => this.#takes(raw, true)))
+    else this.#port(raw, lateMs === undefined ? new Deaf(reply, () => this.#takes(raw, true)) : reply)
   }
 
   /** @param lateMs the request arrives so long after its caller was told that nobody knows; undefined: never */
@@ -92,13 +97,13 @@ class LosingPort {
 
   /** Whether this call is lost now. */
   #takes(raw: unknown, applied: boolean): boolean {
-    const { inForce, count, record } = this.#losses
+    const { inForce, count, random, record } = this.#losses
     const now = inForce()
     if (now === undefined || now.how.applied !== applied) return false
     const asked = this.#asked(raw)
     if (asked?.calls !== now.how.calls) return false
     if (asked.isProbe === true) return true
-    if (now.lost >= (now.how.count ?? Infinity)) return false
+    if (now.lost >= (now.how.count ?? Infinity) || random(now.how.oneIn ?? 1) !== 0) return false
     count()
     record({ kind: 'answer.lost', machine: this.#machine, call: asked.words, applied })
     return true
@@ -140,6 +145,11 @@ const ASKED: Readonly<Record<string, (raw: unknown) => Asked | undefined>> = {
     return { calls: 'requests', words: `${request.service} on ${request.host}`, isProbe: request.body === 'ping' }
   },
   [FLEETLOCK_PORT]: (raw) => ({ calls: 'requests', words: `POST ${(raw as FleetLockPost).path}` }),
+  [DISK_PORT]: (raw) => {
+    const request = raw as DiskRequest
+    if (request.kind !== 'write-file') return undefined
+    return { calls: 'disk', words: `write of the file ${request.file}`, isProbe: request.file === 'probe' }
+  },
   [UPDATES_PORT]: (raw) => {
     const request = raw as UpdatesRequest
     return { calls: 'requests', words: request.kind === 'omaha' ? 'a message to the update server' : request.what }

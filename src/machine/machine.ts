@@ -9,7 +9,7 @@ import { now, type Program, record, send, sleep, spawn } from '../runtime/operat
 import type { Json } from '../runtime/wire.ts'
 import { engineHandle } from '../updates/engine/handle.ts'
 import { statusText } from '../updates/engine/engine-status.ts'
-import { writeFile } from '../updates/engine/ports.ts'
+import { writeFileOrFail } from '../updates/engine/ports.ts'
 import { bootLoader } from './boot-loader.ts'
 import { answerTo, configure } from './configuration.ts'
 import { fleetHandle, NO_FLEET, tryStart } from './fleet.ts'
@@ -159,7 +159,7 @@ class Machine {
     const { os } = this.#context
     if (!os) return { says: NO_ENGINE }
     if (this.#init.goingDown) return { says: GOING_DOWN }
-    const written = yield* writeFile('update.conf', text)
+    const written = yield* writeFileOrFail('update.conf', text)
     if (written.kind !== 'ok') return { says: { error: written.reason } }
     const configured = yield* configure(this.#delivered)
     this.#context = { ...this.#context, spec: configured.spec }

@@ -3,6 +3,7 @@
 import type { Outcome, Program } from '../runtime/operation.ts'
 import { type Json, request } from '../runtime/wire.ts'
 import { range } from '../store/contract.ts'
+import { writeFile } from '../updates/engine/ports.ts'
 import { type Calls, CONTROL } from './control.ts'
 import { neverWritten, PROBE } from './store-room.ts'
 
@@ -20,5 +21,7 @@ function* tried(machine: string, calls: Calls, withinMs: number): Program<Outcom
       return yield* range({ key: PROBE, serializable: true }, { withinMs })
     case 'requests':
       return yield* request(machine, CONTROL, 'ping', withinMs)
+    case 'disk':
+      return yield* writeFile('probe', '')
   }
 }

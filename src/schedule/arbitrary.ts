@@ -1,12 +1,13 @@
 // Draws schedules that are valid, dense and mean: most steps wait for an instant that matters (a lock just granted, a boot
 // about to be good, the store without a leader) and act right then.
-// Here: the clusters and their times. The steps are drawn in steps-arbitrary.ts.
+// Here: the clusters and their times. The steps are drawn in steps-arbitrary.ts and barrage-arbitrary.ts.
 
 import fc from 'fast-check'
 import { SAMPLE_UNITS, type Units } from '../actions/unit-pool.ts'
 import type { Setting } from '../machine/setting.ts'
 import { hasFleet, hasUpdates, type MachineSpec, type Topology } from '../machine/topology.ts'
 import { QUICK, QUICK_UPDATES, REALISTIC, REALISTIC_UPDATES, type Tuning } from '../machine/tuning.ts'
+import { barrageArbitrary } from './barrage-arbitrary.ts'
 import { policed } from './calendar-arbitrary.ts'
 import { withChannels } from './channels-arbitrary.ts'
 import { withFleet, withFleetTimes, withoutDuty } from './fleet-arbitrary.ts'
@@ -14,7 +15,7 @@ import { withTimeForFloors } from './left-behind-arbitrary.ts'
 import { withLateChanges } from './late-changes-arbitrary.ts'
 import { atPace, edgesOf, pacedFor } from './own-times.ts'
 import { withSameId } from './same-id-arbitrary.ts'
-import type { Schedule } from './schedule.ts'
+import type { Schedule, Step } from './schedule.ts'
 import { stepsArbitrary } from './steps-arbitrary.ts'
 import { apartInTurns } from './turns-arbitrary.ts'
 
@@ -45,6 +46,7 @@ export interface ScheduleOptions {
   readonly turns?: boolean
   /** What steps about units draw from; absent: units of our own. */
   readonly units?: Units
+  /** Absent: a dozen, and many more in a barrage. */
   readonly maxSteps?: number
 }
 
@@ -74,23 +76,34 @@ export function scheduleArbitrary(options: ScheduleOptions): fc.Arbitrary<Schedu
 
 /** Without a cluster of one's own, what it is for must be known: always or never. */
 function schedulesOf(options: ScheduleOptions): fc.Arbitrary<Schedule> {
-  const { topology, maxSteps = 12, units = SAMPLE_UNITS } = options
-  const edged = (setting: Setting) => ({ ...setting, edges: edgesOf(setting) })
-  return withUnits(options, settings(options))
-    .chain((setting) => (topology ? fc.constant(setting) : fc.oneof(fc.constant(setting), policed(setting))))
-    .chain((setting) =>
-      fc.tuple(fc.nat({ max: 0x7fffffff }), stepsArbitrary(edged(setting), maxSteps, units)).map(([seed, steps]) => {
-        const schedule = { seatrial: 'schedule' as const, version: 1 as const, seed, ...setting, steps }
-        const apart = options.turns === true && topology === undefined ? apartInTurns(schedule) : schedule
-        const late = withLateChanges(topology === undefined ? withTimeForFloors(withSameId(apart)) : apart)
-        return units === SAMPLE_UNITS ? withoutDuty(late) : late // a person's own units are to run
-      }),
-    )
+  const { topology, maxSteps, units = SAMPLE_UNITS } = options
+  const plain = withUnits(options, settings(options))
+  /** @param oneIn of so many clusters one has hours and strategies of its own */
+  const clusters = (oneIn: number): fc.Arbitrary<Setting> =>
+    topology ? plain : fc.oneof({ weight: oneIn - 1, arbitrary: plain }, { weight: 1, arbitrary: plain.chain(policed) })
+  const seeded = (setting: Setting, storms: fc.Arbitrary<readonly Step[]>): fc.Arbitrary<Schedule> =>
+    fc.tuple(fc.nat({ max: 0x7fffffff }), storms).map(([seed, steps]) => {
+      const schedule = { seatrial: 'schedule' as const, version: 1 as const, seed, ...setting, steps }
+      if (topology) return withLateChanges(schedule)
+      return withLateChanges(withTimeForFloors(withSameId(options.turns === true ? apartInTurns(schedule) : schedule)))
+    })
+  const storiesOn = (setting: Setting) => stepsArbitrary({ ...setting, edges: edgesOf(setting) }, maxSteps ?? 12, units)
+  const stories = clusters(2).chain((setting) => seeded(setting, storiesOn(setting)))
+  // machines that wait for their window take no steps that could be interrupted
+  const barrages = clusters(6).chain((setting) =>
+    seeded(setting, barrageArbitrary(setting, units) ?? storiesOn(setting)),
+  )
+  const drawn =
+    maxSteps === undefined
+      ? fc.oneof({ weight: 3, arbitrary: stories }, { weight: 2, arbitrary: fc.noBias(barrages) })
+      : stories
+  return units === SAMPLE_UNITS ? drawn.map(withoutDuty) : drawn // a person's own units are to run
 }
 
 function settings(options: ScheduleOptions): fc.Arbitrary<Setting> {
-  const { pace = 'mixed', topology, updates } = options
+  const { pace = 'mixed', topology, updates, fleet } = options
   if (topology !== undefined) return ofOnesOwn(topology, options)
+  const topologies = fc.oneof(...TOPOLOGIES, ...(fleet === 'always' ? [] : [WITH_LONER]))
   return updates === 'always'
     ? fc.record({ topology: topologies.chain(withChannels), tuning: withTries(updatePaces[pace]) })
     : fc.record({ topology: topologies, tuning: paces[pace] })
@@ -142,12 +155,29 @@ const withTries = (tunings: fc.Arbitrary<Tuning>): fc.Arbitrary<Tuning> =>
   })
 
 /** Clusters whose policy is sound: three members or more share one lock, and every other group has its own. */
-const topologies: fc.Arbitrary<Topology> = fc.oneof(
-  { weight: 24, arbitrary: fc.constant(cluster({ both: 3 })) },
+const TOPOLOGIES: readonly fc.WeightedArbitrary<Topology>[] = [
+  { weight: 20, arbitrary: fc.constant(cluster({ both: 3 })) },
   { weight: 6, arbitrary: fc.constant(cluster({ both: 5 })) },
   { weight: 12, arbitrary: apart([1, 3], 2, 4) },
   { weight: 1, arbitrary: apart([3, 5], 6, 8) }, // seldom: one costs as much as many small ones
-)
+  {
+    weight: 7,
+    arbitrary: fc.constantFrom(cluster({ both: 3 }), cluster({ members: 1, workers: 3 })).map(withFleetLock),
+  },
+]
+
+/** Beside them a machine that asks nobody, which is sound where it runs no units and has a group to itself. */
+const WITH_LONER: fc.WeightedArbitrary<Topology> = {
+  weight: 3,
+  arbitrary: fc.constant({
+    machines: [...cluster({ both: 3 }).machines, { id: 'm3', roles: ['worker'], group: 'alone', strategy: 'reboot' }],
+  }),
+}
+
+/** Every machine asks a FleetLock server, as on Fedora CoreOS. That knows no group without a name. */
+function withFleetLock({ machines }: Topology): Topology {
+  return { machines: machines.map((machine) => ({ ...machine, group: machine.group || 'all', strategy: 'fleetlock' })) }
+}
 
 function apart(members: readonly number[], fewest: number, most: number): fc.Arbitrary<Topology> {
   return fc

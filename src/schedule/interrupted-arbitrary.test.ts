@@ -2,8 +2,9 @@ import { describe, expect, test } from '@jest/globals'
 import fc from 'fast-check'
 import { QUICK, QUICK_UPDATES } from '../machine/tuning.ts'
 import { cluster } from './arbitrary.ts'
-import { FLEET_TRIGGERS, interrupted, serverInterrupted, UPDATE_TRIGGERS } from './interrupted-arbitrary.ts'
+import { interrupted, serverInterrupted } from './interrupted-arbitrary.ts'
 import type { Operation, Step } from './schedule.ts'
+import { FLEET_TRIGGERS, UPDATE_TRIGGERS } from './ways.ts'
 
 const compacts = fc.constant<Operation>({ do: 'compact' })
 const { machines } = cluster({ members: 3, workers: 2 })

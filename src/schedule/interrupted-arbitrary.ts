@@ -3,50 +3,11 @@
 // one, and nobody tells it what became of that.
 
 import fc from 'fast-check'
-import { reboots } from '../actions/ask-reboot.ts'
-import { fateOfLost } from '../faults/lose-answer.ts'
-import type { Calls } from '../machine/control.ts'
-import type { Daemon } from '../machine/platform.ts'
+import { lostCalls } from '../faults/lose-answer.ts'
 import type { Setting } from '../machine/setting.ts'
-import { fleetOf, membersOf, type Topology, updatersOf } from '../machine/topology.ts'
-import type { Operation, Step, TriggerEvent, When } from './schedule.ts'
-
-/** The steps of an update's way: to lose power at each of them is what two slots are for. */
-export const UPDATE_TRIGGERS: readonly TriggerEvent[] = [
-  'rollout.granted',
-  'slot.writing',
-  'slot.written',
-  'update.installed',
-  'boot.slot',
-  'update.rolled-back',
-]
-
-/** The steps of a unit's way to its machine. */
-export const FLEET_TRIGGERS: readonly TriggerEvent[] = [
-  'fleet.joined',
-  'engine.leads',
-  'unit.placed',
-  'unit.claimed',
-  'unit.up',
-]
-
-/** The steps of a machine's way to its reboot, and from there to the end of its lock. */
-const LOCK_TRIGGERS: readonly TriggerEvent[] = [
-  'lock.attempt',
-  'lock.granted',
-  'reboot.started',
-  'boot.started',
-  'boot.good',
-]
-
-/** A program that does one thing after the other. */
-interface Way {
-  readonly daemon: Daemon
-  readonly machines: readonly string[]
-  readonly steps: readonly TriggerEvent[]
-  /** What it asks of others on its way. */
-  readonly calls: readonly Calls[]
-}
+import { membersOf, updatersOf } from '../machine/topology.ts'
+import type { Operation, Step, When } from './schedule.ts'
+import { waysIn } from './ways.ts'
 
 const HITS = ['power-cut', 'crash-daemon', 'lose-answer'] as const
 
@@ -69,19 +30,16 @@ export function interrupted(
         plusMs: fc.oneof(fc.nat({ max: 15 }), fc.nat({ max: callTimeoutMs })),
         forMs: fc.integer({ min: 1, max: bootMs + goodAfterMs }),
         how: fc.constantFrom(...HITS, ...(calls.includes('writes') ? (['slow-link'] as const) : [])),
-        lost: fc.record({
-          calls: fc.constantFrom(...calls),
-          fate: fateOfLost(tuning),
-          count: fc.integer({ min: 1, max: 3 }),
-        }),
+        lost: lostCalls(calls, tuning),
+        count: fc.integer({ min: 1, max: 3 }),
         then: fc.option(fc.record({ operation: any, laterMs: fc.nat({ max: callTimeoutMs }) }), { freq: 2 }),
       })
-      .map(({ on, machine, plusMs, forMs, how, lost: { fate, ...lost }, then }) => {
+      .map(({ on, machine, plusMs, forMs, how, lost, count, then }) => {
         const when: When = { on, machine, plusMs }
         const hits: Readonly<Record<typeof how, () => Step>> = {
           'power-cut': () => ({ when, do: 'power-cut', machine, forMs }),
           'crash-daemon': () => ({ when, do: 'crash-daemon', machine, daemon, forMs }),
-          'lose-answer': () => ({ when, do: 'lose-answer', machine, ...lost, ...fate, forMs }),
+          'lose-answer': () => ({ when, do: 'lose-answer', machine, ...lost, count, forMs }),
           // what it gives up on is done later
           'slow-link': () => ({ when, do: 'slow-link', machine, delayMs: Math.ceil(0.7 * callTimeoutMs), forMs }),
         }
@@ -140,23 +98,3 @@ export const engineTrouble = ({
 const DAY_MS = 24 * 3_600_000
 
 const SERVER_TRIGGERS = ['rollout.granted', 'update.installed', 'boot.good', 'update.rolled-back'] as const
-
-/** Those that ask a FleetLock server for their slot. */
-const askingServers = ({ machines }: Topology): readonly string[] =>
-  machines.flatMap(({ id, strategy, spare: isSpare }) => (strategy === 'fleetlock' && !isSpare ? [id] : []))
-
-function waysIn(topology: Topology): readonly Way[] {
-  const hasStore = membersOf(topology).length > 0
-  const ways: readonly Way[] = [
-    { daemon: 'update engine', machines: updatersOf(topology), steps: UPDATE_TRIGGERS, calls: ['requests'] },
-    { daemon: 'fleet', machines: fleetOf(topology), steps: FLEET_TRIGGERS, calls: ['writes', 'writes', 'reads'] },
-    {
-      daemon: 'lock daemon',
-      machines: hasStore ? reboots(topology) : [],
-      steps: LOCK_TRIGGERS,
-      calls: ['writes', 'reads'],
-    },
-    { daemon: 'lock daemon', machines: askingServers(topology), steps: LOCK_TRIGGERS, calls: ['requests'] },
-  ]
-  return ways.filter(({ machines }) => machines.length > 0)
-}

@@ -8,15 +8,27 @@ import { LADDER } from '../actions/versions.ts'
 import type { Setting } from '../machine/setting.ts'
 import type { Topology } from '../machine/topology.ts'
 import { CHANNEL_ORDER } from '../updates/rollout/catalogue.ts'
+import type { Behaviour } from '../worlds/world.ts'
 import type { Step, When } from './schedule.ts'
 
 /** Stands for the next version, which `rising` puts in its place. */
 const NEXT = LADDER[LADDER.length - 1] as string
 
+/** How releases do on machines, and how long people wait before each promotion. */
+export interface Releases {
+  readonly behaviours: fc.Arbitrary<Behaviour>
+  readonly waitsMs: fc.Arbitrary<number>
+}
+
+const anyReleases = ({ tuning: { bootMs, goodAfterMs, callTimeoutMs } }: Setting): Releases => ({
+  behaviours: drawnBehaviour,
+  waitsMs: fc.oneof(fc.nat({ max: 2 * callTimeoutMs }), fc.nat({ max: 2 * (bootMs + goodAfterMs) })),
+})
+
 /** How a schedule with updates opens: at most four steps, the first of which may be a policy. */
-export function firstRelease(setting: Setting): fc.Arbitrary<readonly Step[]> {
+export function firstRelease(setting: Setting, releases = anyReleases(setting)): fc.Arbitrary<readonly Step[]> {
   const { topology, tuning } = setting
-  const release = releaseArbitrary(setting, fc.record({ at: fc.nat({ max: tuning.callTimeoutMs }) }))
+  const release = releaseArbitrary(setting, fc.record({ at: fc.nat({ max: tuning.callTimeoutMs }) }), releases)
   const policies = setPolicyAction.arbitrary(setting)
   if (!policies) return release
   const tracks = new Set(topology.machines.flatMap(({ channel }) => channel ?? []))
@@ -30,14 +42,16 @@ export function firstRelease(setting: Setting): fc.Arbitrary<readonly Step[]> {
 }
 
 /** At most three steps. */
-export function releaseArbitrary(setting: Setting, instants: fc.Arbitrary<When>): fc.Arbitrary<readonly Step[]> {
-  const { topology, tuning } = setting
+export function releaseArbitrary(
+  setting: Setting,
+  instants: fc.Arbitrary<When>,
+  { behaviours, waitsMs } = anyReleases(setting),
+): fc.Arbitrary<readonly Step[]> {
+  const { topology } = setting
   const reach = Math.max(0, ...topology.machines.map(({ channel }) => CHANNEL_ORDER.indexOf(channel ?? '')))
   const further = CHANNEL_ORDER.slice(1, reach + 1)
-  const rebootMs = tuning.bootMs + tuning.goodAfterMs
-  const soon = fc.oneof(fc.nat({ max: 2 * tuning.callTimeoutMs }), fc.nat({ max: 2 * rebootMs }))
   return fc
-    .record({ instant: instants, behaviour: drawnBehaviour, waits: fc.tuple(soon, ...further.map(() => soon)) })
+    .record({ instant: instants, behaviour: behaviours, waits: fc.tuple(waitsMs, ...further.map(() => waitsMs)) })
     .map(({ instant, behaviour, waits }) => {
       const bad = behaviour === 'boots' ? {} : { behaviour }
       const steps: Step[] = [{ when: instant, do: 'publish', version: NEXT, channel: 'alpha', ...bad }]

@@ -41,13 +41,28 @@ export const TRIGGER_EVENTS = [
   /** A machine has the right to run a unit, and starts it next. */
   'unit.claimed',
   'unit.up',
+  /** The engine has taken a unit from a machine. */
+  'unit.displaced',
+  'unit.down',
+  /** A machine has lost its session, and has stopped what it ran. */
+  'fleet.fenced',
+  /** A machine gives an update up, and reports that next. */
+  'update.failed',
+  'update.refused',
+  /** A machine does not know what became of a call: see the fault `lose-answer`. */
+  'answer.lost',
 ] as const
 export type TriggerEvent = (typeof TRIGGER_EVENTS)[number]
 
-/** Milliseconds after the storm began, or after an event first happens in it. */
+/** Milliseconds after the storm began, or after an event happens in it: the first time, or the `nth`. */
 export type When =
   | { readonly at: number }
-  | { readonly on: TriggerEvent; readonly machine?: string | undefined; readonly plusMs: number }
+  | {
+      readonly on: TriggerEvent
+      readonly machine?: string | undefined
+      readonly nth?: number | undefined
+      readonly plusMs: number
+    }
 
 /** What a step does, without when. */
 export type Operation = ActionStep | FaultStep
@@ -84,8 +99,9 @@ export interface Schedule extends Setting {
 export const whenSchema = z.union([
   z.strictObject({ at: z.int().nonnegative().describe('Milliseconds after the storm began') }),
   z.strictObject({
-    on: z.enum(TRIGGER_EVENTS).describe('The event to wait for: the step comes after it first happens'),
+    on: z.enum(TRIGGER_EVENTS).describe('The event to wait for'),
     machine: z.string().optional().describe('The machine that it must happen on. Absent: any'),
+    nth: z.int().positive().optional().describe('Which time that it happens in the storm. Absent: the first'),
     plusMs: z.int().nonnegative().describe('How long after the event'),
   }),
 ])

@@ -11,7 +11,7 @@ import type { Setting } from '../machine/setting.ts'
 import { hasFleet, hasUpdates, membersOf } from '../machine/topology.ts'
 import type { Tuning } from '../machine/tuning.ts'
 import type { StepKind } from '../steps/step-kind.ts'
-import { FLEET_TRIGGERS, interrupted, serverInterrupted, UPDATE_TRIGGERS } from './interrupted-arbitrary.ts'
+import { interrupted, serverInterrupted } from './interrupted-arbitrary.ts'
 import { movedTo } from './kinds.ts'
 import { askedOverEdge, configuredWrongly, overtakenWhileWaiting, slotHeldLong } from './long-stories-arbitrary.ts'
 import { delayed, firstRelease, recalledArbitrary, releaseArbitrary, rising } from './releases-arbitrary.ts'
@@ -19,6 +19,7 @@ import { firstUnits } from './fleet-arbitrary.ts'
 import { leftBehind } from './left-behind-arbitrary.ts'
 import { type Operation, type Step, TRIGGER_EVENTS, type When } from './schedule.ts'
 import { unitGroup } from './unit-groups-arbitrary.ts'
+import { FLEET_TRIGGERS, LOCK_TRIGGERS, UPDATE_TRIGGERS } from './ways.ts'
 
 type Weighted = fc.WeightedArbitrary<Operation>
 
@@ -138,7 +139,7 @@ const withDelay = (instant: When, ms: number): When =>
   'at' in instant ? { at: instant.at + ms } : { ...instant, plusMs: ms }
 
 /** What happens in every cluster. */
-const TRIGGERS = TRIGGER_EVENTS.filter((event) => ![...UPDATE_TRIGGERS, ...FLEET_TRIGGERS].includes(event))
+const TRIGGERS = TRIGGER_EVENTS.filter((event) => LOCK_TRIGGERS.includes(event) || event === 'store.leader')
 
 const delay = (tuning: Tuning): fc.Arbitrary<number> =>
   fc.oneof(

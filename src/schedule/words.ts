@@ -33,13 +33,24 @@ const TRIGGER_WORDS: Readonly<Record<TriggerEvent, string>> = {
   'unit.placed': 'is given a unit',
   'unit.claimed': 'may run a unit',
   'unit.up': 'runs a unit',
+  'unit.displaced': 'has a unit taken from it',
+  'unit.down': 'sees a unit end',
+  'fleet.fenced': 'has lost its session',
+  'update.failed': 'fails at an update',
+  'update.refused': 'refuses a payload',
+  'answer.lost': 'has lost an answer',
 }
 
 function describeWhen(at: When): string {
   if ('at' in at) return `at ${seconds(at.at)}`
-  const what = TRIGGER_WORDS[at.on]
+  const what = TRIGGER_WORDS[at.on] + (at.nth === undefined ? '' : ` for the ${ordinal(at.nth)} time`)
   const subject = at.on === 'store.leader' ? what : `${at.machine ?? 'any machine'} ${what}`
   return at.plusMs === 0 ? `when ${subject}` : `${seconds(at.plusMs)} after ${subject}`
 }
 
 const seconds = (ms: number): string => (ms % 1000 === 0 ? `${ms / 1000} s` : `${ms} ms`)
+
+function ordinal(nth: number): string {
+  const isTeen = Math.floor(nth / 10) % 10 === 1
+  return `${nth}${isTeen ? 'th' : (['th', 'st', 'nd', 'rd'][nth % 10] ?? 'th')}`
+}

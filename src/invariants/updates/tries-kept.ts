@@ -8,7 +8,8 @@ import type { View } from '../history/view.ts'
 
 /**
  * Source: the boot loader (GRUB gptprio) uses up one try of a slot at each start, and gives up a release that never proved
- * itself. A start that a power cut ended does not count: its slot may just have been marked good.
+ * itself. A start that a power cut ended does not count: its slot may just have been marked good. Nor does one before which
+ * the disk lost the boot loader's write: GRUB boots all the same.
  */
 export const triesKept: Invariant = {
   id: 'tries-kept',
@@ -44,16 +45,19 @@ function startsOf(view: View, machine: MachineId, tries: number): Found {
   let unproved = 0
   let started = asDelivered()
   let running: EventOf<'boot.slot'> | undefined
+  let isUncounted = false
   for (const event of traceOf(view, machine)) {
     if (event.kind === 'machine.on' && event.disk === 'new') started = asDelivered()
     else if (event.kind === 'slot.writing') started.set(event.slot, [])
+    else if (event.kind === 'boot.started') isUncounted = false
+    else if (event.kind === 'answer.lost') isUncounted ||= !event.applied && event.source !== running?.source
     else if (event.kind === 'boot.slot') {
       running = event
       if (started.get(event.slot) !== undefined) unproved++
     } else if (event.kind === 'boot.good' && running) started.set(running.slot, undefined)
     else if (event.kind === 'machine.off' && running) {
       const before = started.get(running.slot)
-      if (event.why !== 'reset' || before === undefined) continue
+      if (event.why !== 'reset' || before === undefined || isUncounted) continue
       const starts = [...before, running]
       started.set(running.slot, starts)
       if (starts.length > tries) return { unproved, tooMany: violation(starts, running, tries) }

@@ -4,7 +4,7 @@ import type { SlotName } from '../../history/event.ts'
 import type { Program } from '../../runtime/operation.ts'
 import { FACTORY, installed, nextBoot, passiveSlot, type SlotTable } from '../boot/slots.ts'
 import { decodeSlotTable, encodeSlotTable } from '../boot/slots-codec.ts'
-import { readFile, writeFile } from './ports.ts'
+import { readFile, writeFileOrFail } from './ports.ts'
 
 /**
  * The slot table of the machine's disk.
@@ -37,6 +37,6 @@ export function* putOnTop(slot: SlotName, tries: number): Program<string | undef
 }
 
 function* write(table: SlotTable): Program<string | undefined> {
-  const written = yield* writeFile('slots', encodeSlotTable(table))
+  const written = yield* writeFileOrFail('slots', encodeSlotTable(table))
   return written.kind === 'ok' ? undefined : written.reason
 }

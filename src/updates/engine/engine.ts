@@ -40,6 +40,7 @@ function* checkForEver(run: EngineRun, track: string): Program<never> {
   const [scheduled, forced] = [false, true].map((asked) => checkMessage(config, track, asked))
   for (let interval = firstCheck(config); ;) {
     const woken = yield* receive(handle.checks, delayMs(interval, yield* random(interval.fuzzMs + 1)))
+    yield* run.memory.catchUp()
     const isForced = woken.kind === 'message'
     const checked = yield* check(run, track, (isForced ? forced : scheduled)!)
     if (checked.chosen !== undefined) yield* installUpdate(run, checked.chosen)

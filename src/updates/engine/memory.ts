@@ -2,7 +2,7 @@
 // by the copy in memory, and steps that rely on the disk check whether the write succeeded.
 
 import type { Program } from '../../runtime/operation.ts'
-import { readFile, writeFile } from './ports.ts'
+import { readFile, writeFileOrFail } from './ports.ts'
 import { type EnginePrefs, NO_PREFS } from './prefs.ts'
 import { decodePrefs, encodePrefs, EnginePrefsCorrupt } from './prefs-codec.ts'
 
@@ -12,6 +12,7 @@ export class EngineMemory {
   #prefs: EnginePrefs
   /** The text on the disk; null: none that is of use. */
   #written: string | null
+  #isBehind = false
 
   private constructor(prefs: EnginePrefs, written: string | null, isNew = false) {
     this.#prefs = prefs
@@ -40,8 +41,14 @@ export class EngineMemory {
     this.#prefs = { ...this.#prefs, ...fields }
     const text = encodePrefs(this.#prefs)
     if (text === this.#written) return true
-    const { kind } = yield* writeFile('engine', text)
+    const { kind } = yield* writeFileOrFail('engine', text)
     if (kind === 'ok') this.#written = text
+    this.#isBehind = kind !== 'ok'
     return kind === 'ok'
+  }
+
+  /** Writes what the disk did not take before: the lock daemon and the next engine go by the file. */
+  *catchUp(): Program<void> {
+    if (this.#isBehind) yield* this.change({})
   }
 }

@@ -1,11 +1,11 @@
 // What an update engine and a boot loader need of their machine: its disk, and the way to the update server. As calls to
 // named ports, so that the same text runs on a simulated disk and on a real one.
 //
-// The disk does what its names say or fails; it never leaves that open. A write of a file is whole or has not happened,
-// also when the power fails in the middle. Writing a slot is not: until it is done the slot has no content.
+// A write of a file is whole or has not happened, also when the power fails in the middle, or its answer is lost. Writing a
+// slot is not: until it is done the slot has no content.
 
 import type { SlotName } from '../../history/event.ts'
-import { Call, type Outcome } from '../../runtime/operation.ts'
+import { Call, fail, ok, type Outcome, type Program } from '../../runtime/operation.ts'
 import type { Json } from '../../runtime/wire.ts'
 import type { Request, Response } from '../omaha/messages.ts'
 import type { AdminAnswer } from '../server/admin.ts'
@@ -17,8 +17,11 @@ export const DISK_PORT = 'disk'
 /** The name of the update server's port, on a machine's host and on the conductor's. */
 export const UPDATES_PORT = 'updates'
 
-/** `slots`: the slot table. `engine`: what the update engine must not forget. `update.conf`: see update-conf.ts. */
-export type DiskFile = 'slots' | 'engine' | 'update.conf'
+/**
+ * `slots`: the slot table. `engine`: what the update engine must not forget. `update.conf`: see update-conf.ts. `probe`: written
+ * to see whether the disk answers, and never read.
+ */
+export type DiskFile = 'slots' | 'engine' | 'update.conf' | 'probe'
 
 /** What a slot holds: the release, and the base64 SHA-256 of the archive that was unpacked; null: as delivered. */
 export interface SlotContent {
@@ -52,8 +55,15 @@ const disk = <Answer>(request: DiskRequest): Call<Answer> => new Call(DISK_PORT,
 /** The text of a file; null: there is none. */
 export const readFile = (file: DiskFile): Call<string | null> => disk({ kind: 'read-file', file })
 
-/** Replaces a file. `ok` once it is on the disk for good; `fail`: the disk is full, and the old text stands. */
+/** Replaces a file. `ok` once it is on the disk for good; `fail`: the disk is full, and the old text stands; `unknown`: either. */
 export const writeFile = (file: DiskFile, text: string): Call<Outcome<void>> => disk({ kind: 'write-file', file, text })
+
+/** As `writeFile`, but never `unknown`: where the answer is lost, it looks at what the file says. */
+export function* writeFileOrFail(file: DiskFile, text: string): Program<Outcome<void>> {
+  const written = yield* writeFile(file, text)
+  if (written.kind !== 'unknown') return written
+  return (yield* readFile(file)) === text ? ok(undefined) : fail(written.reason)
+}
 
 /**
  * Downloads a payload, and goes on where an earlier download of the same `sha256` (base64) ended. It stops one byte after

@@ -1,13 +1,16 @@
 // What is being lost of a simulated machine's calls. It outlives boots, as the fault does.
 
 import type { Losses, LostAnswers } from '../../machine/lost-answers.ts'
+import type { RandomStream } from '../../runtime/random.ts'
 import type { VirtualTimers } from '../../runtime/virtual.ts'
 
 export class SimLosses implements Omit<Losses, 'record'> {
   readonly #timers: VirtualTimers
+  readonly #random: RandomStream
   #now: { readonly how: LostAnswers; lost: number } | undefined
 
-  constructor(timers: VirtualTimers) {
+  constructor(timers: VirtualTimers, random: RandomStream) {
+    this.#random = random
     this.#timers = timers
   }
 
@@ -21,6 +24,8 @@ export class SimLosses implements Omit<Losses, 'record'> {
   readonly count = (): void => {
     if (this.#now) this.#now.lost++
   }
+
+  readonly random = (bound: number): number => this.#random.below(bound)
 
   readonly later = (ms: number, then: () => void): void => {
     this.#timers.callAt(this.#timers.now() + ms, then)

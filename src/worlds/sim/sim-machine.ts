@@ -10,6 +10,7 @@ import type { Firmware } from '../../machine/firmware.ts'
 import type { LostAnswers } from '../../machine/lost-answers.ts'
 import type { MachineSpec } from '../../machine/topology.ts'
 import type { Host } from '../../runtime/host.ts'
+import { RandomStream } from '../../runtime/random.ts'
 import type { Task } from '../../runtime/task.ts'
 import type { Probe } from '../world.ts'
 import { SimDisk } from './disk.ts'
@@ -63,7 +64,7 @@ export class SimMachine {
     this.#node = `os:${spec.id}`
     this.#isMember = spec.roles.includes('etcd')
     this.#clock = new PowerTimers(context.timers)
-    this.#losses = new SimLosses(context.timers)
+    this.#losses = new SimLosses(context.timers, new RandomStream(context.seed, `losses:${spec.id}`))
     if (spec.channel !== undefined) {
       this.#parts = { clock: this.#clock, disk: new SimDisk(spec.id, context.seed, this.#clock, context.payloadServer) }
     }

@@ -75,7 +75,7 @@ const downloads = (root: string): string => join(root, 'download')
 const downloaded = (root: string, sha256: string): string =>
   join(downloads(root), `sha256-${Buffer.from(sha256, 'base64').toString('hex').slice(0, 64)}`)
 
-const FILES = { engine: 'engine.json', 'update.conf': 'etc/update.conf' } as const
+const FILES = { engine: 'engine.json', 'update.conf': 'etc/update.conf', probe: 'probe' } as const
 
 function written(path: string, text: string) {
   try {

@@ -1,6 +1,6 @@
 // What is being lost of a machine's calls, as the harness has written it on the machine's disk.
 
-import { randomUUID } from 'node:crypto'
+import { randomInt, randomUUID } from 'node:crypto'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { MachineFact } from '../../../history/event.ts'
@@ -41,6 +41,7 @@ export function lossesOn(disk: string, record: (fact: MachineFact) => void): Los
       const now = written()
       if (now) writeFileSync(join(disk, COUNT_FILE), `${now.id} ${lost(now.id) + 1}`)
     },
+    random: randomInt,
     record,
     later: (ms, then) => void setTimeout(then, ms),
   }

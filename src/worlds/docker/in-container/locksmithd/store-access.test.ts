@@ -35,7 +35,7 @@ async function told(semaphore: Semaphore, lost: LostAnswers | undefined, ...aske
   const losses = {
     inForce: () => lost && { how: lost, lost: count },
     count: () => void count++,
-    ...{ record, later: (_: number, then: () => void) => then() },
+    ...{ record, random: () => 0, later: (_: number, then: () => void) => then() },
   }
   using access = new StoreAccess({ machine: 'm0', ports: [etcd.port], witness, losses })
   const [url] = await access.open()
