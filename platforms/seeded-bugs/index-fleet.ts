@@ -1,6 +1,7 @@
 // The seeded bugs of fleet: unit files and placement; what an agent does with its unit manager; sessions, the registry as it
 // is known, the lead and the fence; and what systemd, an operator or a broken client says.
 
+import fencedAtOnce from './fenced-at-once.ts'
 import sleepsThroughChanges from './sleeps-through-changes.ts'
 import absentMachineIgnored from './absent-machine-ignored.ts'
 import balancesUnits from './balances-units.ts'
@@ -351,5 +352,12 @@ export const seededFleet: readonly SeededBug[] = [
     seenIn: 'cilium/cilium PR #3011: a watch went on after a compaction, and what had happened before that was missed',
     withinRuns: 4_000,
     atMostSteps: 6,
+  }),
+  ofFleet({
+    platform: fencedAtOnce,
+    caughtBy: 'outages-ridden-out',
+    seenIn: 'coreos/fleet #708: units were stopped as soon as etcd did not answer',
+    pace: 'realistic',
+    atMostSteps: 2,
   }),
 ]

@@ -15,6 +15,7 @@ import onTopFirst from './on-top-first.ts'
 import checksStoredAnew from './checks-stored-anew.ts'
 import successesUnlogged from './successes-unlogged.ts'
 import unlisted from './unlisted.ts'
+import untriedCountsAsFailed from './untried-counts-as-failed.ts'
 import waitingTimedOut from './waiting-timed-out.ts'
 import jumpsOverFloors from './jumps-over-floors.ts'
 import needUnsaid from './need-unsaid.ts'
@@ -338,5 +339,11 @@ export const seededUpdates: readonly SeededBug[] = [
     withinRuns: 4_000,
     seenIn: 'flatcar/Flatcar #114: machines went by the update.conf of the image, and rebooted though theirs said off',
     atMostSteps: 5,
+  }),
+  ofUpdates({
+    platform: untriedCountsAsFailed,
+    caughtBy: 'fallbacks-honest',
+    seenIn: 'GRUB gptprio: a slot that was never tried and one that has failed differ in their priority alone',
+    atMostSteps: 3,
   }),
 ]

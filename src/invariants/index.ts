@@ -20,6 +20,7 @@ import { etcdQuorum } from './locks/etcd-quorum.ts'
 import { failedRolloutStopped } from './updates/failed-rollout-stopped.ts'
 import { failureHeard } from './updates/failure-heard.ts'
 import { failuresHonest } from './updates/failures-honest.ts'
+import { fallbacksHonest } from './updates/fallbacks-honest.ts'
 import { filesBeforeStarts } from './fleet/files-before-starts.ts'
 import { finishedMeansAll } from './updates/finished-means-all.ts'
 import { fleetSettles } from './fleet/fleet-settles.ts'
@@ -54,6 +55,7 @@ import { offersTaken } from './updates/offers-taken.ts'
 import { oneLeader } from './fleet/one-leader.ts'
 import { orderKept } from './locks/order-kept.ts'
 import { passiveSlotOnly } from './updates/passive-slot-only.ts'
+import { outagesRiddenOut } from './fleet/outages-ridden-out.ts'
 import { pausesBetweenTries } from './fleet/pauses-between-tries.ts'
 import { placedOnPresent } from './fleet/placed-on-present.ts'
 import { placedWherePossible } from './fleet/placed-where-possible.ts'
@@ -140,6 +142,7 @@ export const invariants: readonly Invariant[] = [
   rolloutLogged,
   failureHeard,
   failuresHonest,
+  fallbacksHonest,
   offersTaken,
   brokenOffResumed,
   grantHeard,
@@ -161,6 +164,7 @@ export const invariants: readonly Invariant[] = [
   leavesInOrder,
   pausesBetweenTries,
   notTakenDown,
+  outagesRiddenOut,
   stoppedBeforeReboot,
   unitsBackFirst,
   filesBeforeStarts,

@@ -1,0 +1,61 @@
+import type { EventOf } from '../../history/event.ts'
+import { isCalm } from '../history/calm.ts'
+import { clock } from '../history/clock.ts'
+import { eventsAmong, eventsOf } from '../history/kinds.ts'
+import type { View } from '../history/view.ts'
+import { each, type Invariant } from '../invariant.ts'
+import type { Violation } from '../verdict.ts'
+import { copiesOn } from './copies.ts'
+import { goesDown } from './going-down.ts'
+import { unitOf } from './registry-history.ts'
+
+type Loss = EventOf<'fleet.fenced' | 'fleet.joined'>
+
+/**
+ * Other judges take the end of a session for a reason to kill units, and do not ask what the reason for that was. A lease is there so
+ * that one election, or one keep-alive that is lost, costs nothing. Source: coreos/fleet #708 (all units were stopped whenever etcd
+ * did not answer).
+ */
+export const outagesRiddenOut: Invariant = {
+  id: 'outages-ridden-out',
+  promise:
+    'A machine keeps its session and its units through a short outage of the store, and global units through any.',
+  nature: 'safety',
+  cases: 'lost session',
+  judge: (view) => each(lossesIn(view), (loss) => tooSoon(view, loss) ?? globalKilled(view, loss)),
+}
+
+/** A boot closes its fence, or registers once more. Where two machines have one id, the other one may be why. */
+function* lossesIn(view: View): Generator<Loss> {
+  const twins = new Set(eventsOf(view, 'fleet.duplicate').map(({ machine }) => machine))
+  const joined = new Set<string>()
+  for (const event of eventsAmong(view, 'fleet.fenced', 'fleet.joined')) {
+    if (joined.has(event.source) && !twins.has(event.machine) && !goesDown(view, event)) yield event
+    joined.add(event.source)
+  }
+}
+
+/** Who keeps a lease alive twice in its lifetime has half of it left when trouble begins, less the time that the fence needs. */
+function tooSoon(view: View, { kind, machine, at, id }: Loss): Violation | undefined {
+  const { ttlSeconds = 0, fenceMs = 0 } = view.tuning.fleet ?? {}
+  const ttlMs = 1_000 * ttlSeconds
+  const calmUntil = at - (ttlMs / 2 - fenceMs)
+  if (!isCalm(view, at - ttlMs, calmUntil)) return undefined
+  const did = kind === 'fleet.fenced' ? 'gave its units up' : 'began another session'
+  const says = `${machine} ${did} at ${clock(at)}, though nothing had disturbed the cluster until ${clock(calmUntil)}, and a session lasts ${ttlSeconds} s.`
+  return { says, at, events: [id] }
+}
+
+/** A daemon that was started after a unit may not know that it is a global one. */
+function globalKilled(view: View, loss: Loss): Violation | undefined {
+  if (loss.kind !== 'fleet.fenced') return undefined
+  const { machine, units, at, id, source } = loss
+  const startedAt =
+    eventsOf(view, 'fleet.started').findLast((event) => event.source === source && event.at <= at)?.at ?? 0
+  const copy = units
+    .flatMap((unit) => [...copiesOn(view, unit, machine).around(at)])
+    .find(({ unit, up }) => up.at > startedAt && unitOf(view, unit, up.hash)?.requirements.global)
+  if (copy === undefined) return undefined
+  const says = `${machine} killed ${copy.unit} at ${clock(at)} since it had lost its session, though that is a global unit.`
+  return { says, at, events: [copy.up.id, id] }
+}
