@@ -1,7 +1,7 @@
 import { describe, expect, test } from '@jest/globals'
 import { breaks } from '../src/harness/hunter.ts'
 import { violatedBy } from '../src/harness/judge.ts'
-import { minimise } from '../src/harness/minimise.ts'
+import { minimise } from '../src/harness/minimise/minimise.ts'
 import { runTrialNow } from '../src/harness/trial.ts'
 import { reference } from '../src/machine/reference.ts'
 import type { Schedule } from '../src/schedule/schedule.ts'

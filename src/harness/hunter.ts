@@ -9,10 +9,10 @@ import type { ScheduleOptions } from '../schedule/arbitrary.ts'
 import type { Schedule } from '../schedule/schedule.ts'
 import type { InstantWorld } from '../worlds/world.ts'
 import type { Tally } from './hunt-tally.ts'
-import { type OwnPromises, violatedBy } from './judge.ts'
-import { minimise } from './minimise.ts'
+import { isBroken, judge, type OwnPromises, violatedBy } from './judge.ts'
+import { minimise } from './minimise/minimise.ts'
 import { needsMoreTime, withMoreTime } from './second-look.ts'
-import { runTrialNow, type Tried } from './trial.ts'
+import { recordNow, runTrialNow, type Tried } from './trial.ts'
 
 export interface HunterOptions extends ScheduleOptions, OwnPromises {
   readonly world: InstantWorld
@@ -92,20 +92,26 @@ export class Hunter {
   /** The smallest schedule that breaks the same promise. */
   shrink({ tried }: Hit, invariant: string): Shrunk {
     const { clock, stop = () => false, isSmallEnough = () => false, topology, units } = this.#options
+    const { world, platform, onTrial } = this.#options
     const { schedule } = tried
     const began = clock()
     // without Conflicts= in their files, instances may share a machine and go down together on any platform
     const keepFiles = invariant === replicasAvailable.id
     const isSound = this.#soundFor(tried)
     let events = 0
+    let history = tried.recording.events
     let isDone = isSmallEnough(schedule)
     const fails = (candidate: Schedule): boolean => {
       if (keepFiles && hasOtherFiles(candidate, schedule)) return false
-      const smaller = this.#run(candidate)
-      events += smaller.recording.events.length
-      const isStillThere = violatedBy(smaller.judgement).includes(invariant) && isSound(smaller)
-      isDone ||= isStillThere && isSmallEnough(candidate)
-      return isStillThere
+      onTrial?.(candidate)
+      const recording = recordNow(world, candidate, platform)
+      events += recording.events.length
+      if (!isBroken(invariant, candidate, recording.events, this.#options)) return false
+      const smaller = { schedule: candidate, recording, judgement: judge(candidate, recording.events, this.#options) }
+      if (!isSound(smaller)) return false
+      history = recording.events
+      isDone ||= isSmallEnough(candidate)
+      return true
     }
     const standsStill = tried.recording.events.at(-1)?.kind === 'program.crashed'
     const small = minimise(schedule, fails, {
@@ -113,6 +119,7 @@ export class Hunter {
       // one or two members have no quorum during any reboot of one, and that would be all that is left of the find
       leastMembers: invariant === etcdQuorum.id ? 3 : 1,
       keepFiles: units !== undefined,
+      history: () => history,
       stop: () => isDone || stop() || events > MOST_EVENTS || (standsStill && clock() - began > STANDSTILL_MS),
     })
     const shrink = { runs: small.runs, ms: clock() - began }

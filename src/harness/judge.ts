@@ -52,6 +52,12 @@ export function judge(tried: Setting | Schedule, events: readonly Event[], own: 
   }
 }
 
+/** Whether this one promise is broken: far less work than a whole judgement. */
+export function isBroken(id: string, schedule: Schedule, events: readonly Event[], own: OwnPromises = {}): boolean {
+  const promises = [...invariants, ...(own.invariants ?? [])].filter((each) => each.id === id)
+  return worst(judgeInvariants(viewOf(schedule, events, expectedOf(schedule)), promises)) === 'violated'
+}
+
 function expectedOf({ steps, expect }: Schedule): Expected {
   const starts = steps.flatMap((step, index) => (step.do === 'start-unit' ? [[index + 1, step.unit] as const] : []))
   const asked = steps.flatMap((step, index) =>

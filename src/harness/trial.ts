@@ -38,8 +38,12 @@ export async function runTrial(
 }
 
 export function runTrialNow(world: InstantWorld, schedule: Schedule, platform: Platform, own?: OwnPromises): Tried {
-  return tried(schedule, world.runNow(trialOf(schedule, platform)), own)
+  return tried(schedule, recordNow(world, schedule, platform), own)
 }
+
+/** Runs it, and leaves the judging to the caller. */
+export const recordNow = (world: InstantWorld, schedule: Schedule, platform: Platform): Recording =>
+  world.runNow(trialOf(schedule, platform))
 
 const trialOf = (schedule: Schedule, platform: Platform, orders?: Orders): Trial => ({
   topology: schedule.topology,

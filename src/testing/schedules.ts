@@ -2,7 +2,8 @@
 // values that were drawn, and not what a schedule can do without.
 
 import fc from 'fast-check'
-import { minimise } from '../harness/minimise.ts'
+import { minimise } from '../harness/minimise/minimise.ts'
+import { isSimpler } from '../harness/minimise/order.ts'
 import { scheduleArbitrary as drawn, type ScheduleOptions } from '../schedule/arbitrary.ts'
 import type { Schedule } from '../schedule/schedule.ts'
 
@@ -28,7 +29,7 @@ class Schedules extends fc.Arbitrary<Schedule> {
   override shrink(value: Schedule): fc.Stream<fc.Value<Schedule>> {
     const simpler: Schedule[] = []
     const note = (candidate: Schedule): boolean => {
-      simpler.push(candidate)
+      if (isSimpler(candidate, value)) simpler.push(candidate) // a hunt starts over once, fast-check would for ever
       return false
     }
     minimise(value, note, this.#keep)

@@ -1,10 +1,10 @@
 import { describe, expect, test } from '@jest/globals'
 import fc from 'fast-check'
-import { membersOf } from '../machine/topology.ts'
-import { QUICK } from '../machine/tuning.ts'
-import { cluster, scheduleArbitrary } from '../schedule/arbitrary.ts'
-import { namedBy } from '../schedule/kinds.ts'
-import type { Schedule, Step } from '../schedule/schedule.ts'
+import { membersOf } from '../../machine/topology.ts'
+import { QUICK } from '../../machine/tuning.ts'
+import { cluster, scheduleArbitrary } from '../../schedule/arbitrary.ts'
+import { namedBy } from '../../schedule/kinds.ts'
+import type { Schedule, Step } from '../../schedule/schedule.ts'
 import { minimise } from './minimise.ts'
 
 /** On one machine, from the beginning. */
@@ -84,6 +84,24 @@ describe('minimise', () => {
     const [schedule] = fc.sample(scheduleArbitrary({ pace: 'quick' }), { seed: 6, numRuns: 1 })
     const { runs } = minimise(schedule!, () => false, { keepTopology: false, maxRuns: 7 })
     expect(runs).toBe(7)
+  })
+
+  test('proposes nothing more once it is told to stop, however long the find', () => {
+    const drawn = alone(
+      Array.from({ length: 500 }, (_, at) => ({ when: { at }, do: 'hang', machine: 'm0', forMs: 1 + at })),
+    )
+    let asked = 0
+    const { schedule } = minimise(drawn, () => true, { keepTopology: false, stop: () => ++asked > 0 })
+    expect(schedule).toEqual(drawn)
+    expect(asked).toBeLessThan(50)
+  })
+
+  test('drops all steps that never took place with one run', () => {
+    const drawn = alone([1, 2, 3, 4, 5].map((at) => ({ when: { at }, do: 'unlock', machine: 'm0' })))
+    const stamp = { id: '', at: 0, source: 'conductor', seq: 0, does: '', why: '' }
+    const history = () => [1, 3, 5].map((step) => ({ ...stamp, kind: 'step.skipped' as const, step }))
+    const { schedule } = minimise(drawn, () => true, { keepTopology: false, maxRuns: 1, history })
+    expect(schedule.steps.map(({ when }) => when)).toEqual([{ at: 2 }, { at: 4 }])
   })
 
   describe('of updates', () => {

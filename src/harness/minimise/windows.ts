@@ -1,17 +1,23 @@
 // What minimising does about reboot windows: none at all, or else shorter ones, so that fewer steps are needed to hold a
 // reboot up until its window has closed.
 
-import { parseGoDuration } from '../locksmith/go-duration.ts'
-import type { MachineSpec, Topology } from '../machine/topology.ts'
-import { hasHours } from '../machine/window.ts'
-import { STARTS } from './minimise-order.ts'
-import type { Search } from './minimise-search.ts'
+import { parseGoDuration } from '../../locksmith/go-duration.ts'
+import type { MachineSpec, Topology } from '../../machine/topology.ts'
+import { hasHours } from '../../machine/window.ts'
+import { STARTS } from './order.ts'
+import type { Search } from './search.ts'
 
 export function plainWindows(search: Search): void {
   const { startsAt: _, ...best } = search.best
   if (!best.topology.machines.some(hasHours)) return
   const open = best.topology.machines.map(({ window: _window, blackout: _dates, ...machine }): MachineSpec => machine)
   if (search.try({ ...best, topology: { machines: open } })) return
+  for (const window of PLAIN_WINDOWS) {
+    const machines = best.topology.machines.map(({ blackout, ...machine }) =>
+      blackout || machine.window ? { ...machine, window } : machine,
+    )
+    if (STARTS.some((startsAt) => search.try({ ...best, topology: { machines }, startsAt }))) return
+  }
   if (best.topology.machines.some(({ window, blackout }) => blackout !== undefined || window?.also !== undefined)) {
     for (const plainer of PLAINER) {
       const { topology } = search.best
@@ -28,6 +34,13 @@ export function plainWindows(search: Search): void {
     if (STARTS.some((startsAt) => search.try({ ...search.best, topology, startsAt }))) return
   }
 }
+
+/** Whatever the hours were: a second after midnight, or the minutes around it. */
+const PLAIN_WINDOWS = [
+  { start: '0:00', length: '1s' },
+  { start: '23:59', length: '60s' },
+  { start: '23:59', length: '120s' },
+]
 
 const PLAINER: readonly ((machine: MachineSpec) => MachineSpec)[] = [
   ({ blackout: _, ...machine }) => machine,

@@ -1,13 +1,13 @@
 // What minimising does about the cluster: one of a few plain ones, if that will do, or else its own with less in it.
 
-import { reboots } from '../actions/ask-reboot.ts'
-import { hasFleet, hasUpdates, type MachineSpec, membersOf, type Topology } from '../machine/topology.ts'
-import { QUICK, QUICK_UPDATES } from '../machine/tuning.ts'
-import { fleetTimes } from '../schedule/fleet-arbitrary.ts'
-import { namedBy, notApplicable } from '../schedule/kinds.ts'
-import type { Schedule } from '../schedule/schedule.ts'
-import type { Search } from './minimise-search.ts'
-import { withOneWindow } from './minimise-windows.ts'
+import { reboots } from '../../actions/ask-reboot.ts'
+import { hasFleet, hasUpdates, type MachineSpec, membersOf, type Topology } from '../../machine/topology.ts'
+import { QUICK, QUICK_UPDATES, type Tuning } from '../../machine/tuning.ts'
+import { fleetTimes } from '../../schedule/fleet-arbitrary.ts'
+import { namedBy, notApplicable, renamed } from '../../schedule/kinds.ts'
+import type { Schedule, Step } from '../../schedule/schedule.ts'
+import type { Search } from './search.ts'
+import { withOneWindow } from './windows.ts'
 
 type Place = Pick<MachineSpec, 'roles' | 'group'>
 
@@ -22,7 +22,7 @@ const APP: Place = { roles: ['worker'], group: 'app' }
 function plainPlaces(size: number): readonly (readonly Place[])[] {
   const places = Array.from({ length: size }, (_, index) => index)
   return [
-    ...(size === 3 || size === 5 ? [places.map(() => BOTH)] : []),
+    ...(size > 1 && size <= 5 ? [places.map(() => BOTH)] : []),
     ...places.map((member) => places.map((index) => (index === member ? BOTH : WORKER))),
     ...(size > 2 ? [places.map((index) => (index === size - 1 ? BOTH : APP))] : []),
   ]
@@ -34,11 +34,14 @@ export function plainCluster(search: Search): void {
 }
 
 /**
- * The schedule on each plain cluster that is no larger than its own, or than this, the smallest first; then, where machines have hours
+ * The schedule on each plain cluster that is no larger than this, or else than its own, the smallest first; then, where machines have hours
  * or take their time, with those on its first machine, and on all.
  */
-export function onPlainClusters(schedule: Schedule, mostMachines = Infinity): readonly Schedule[] {
-  const sizes = schedule.topology.machines.map((_, index) => index + 1).filter((size) => size <= mostMachines)
+export function onPlainClusters(
+  schedule: Schedule,
+  mostMachines = schedule.topology.machines.length,
+): readonly Schedule[] {
+  const sizes = Array.from({ length: mostMachines }, (_, index) => index + 1)
   const plain = sizes.flatMap((size) => plainPlaces(size).map((places) => onCluster(schedule, places)))
   const own = schedule.topology.machines.map(timesOf).find((times) => Object.keys(times).length > 0)
   if (own === undefined) return plain
@@ -64,7 +67,10 @@ const timesOf = ({ window, blackout, bootMs, soakMs }: MachineSpec): Partial<Mac
   ...(soakMs === undefined ? {} : { soakMs }),
 })
 
-/** The same steps there, but for those that this cluster has nothing for. Machines that the steps name come first. */
+/**
+ * The same steps there, but for those that this cluster has nothing for. Machines that the steps name come first, and stand in for
+ * those that it has no room for.
+ */
 function onCluster(schedule: Schedule, places: readonly Place[]): Schedule {
   const { startsAt: _, ...others } = schedule
   const { topology } = schedule
@@ -73,12 +79,16 @@ function onCluster(schedule: Schedule, places: readonly Place[]): Schedule {
     ...{ id: ids[index] ?? `m${index}`, ...place, strategy: 'etcd-lock' },
     ...(hasFleet(topology) && { fleet: { metadata: {} } }),
   }))
-  const updaters = hasUpdates(topology) ? reboots({ machines: bare }) : []
-  const machines = bare.map((machine) => (updaters.includes(machine.id) ? { ...machine, channel: 'alpha' } : machine))
+  const rebootable = reboots({ machines: bare })
+  const updates = (id: string) => hasUpdates(topology) && (rebootable.length === 0 || rebootable.includes(id))
+  const machines = bare.map((machine) => (updates(machine.id) ? { ...machine, channel: 'alpha' } : machine))
+  const folded = new Map(ids.map((id, index) => [id, ids[index % places.length] ?? id]))
   const groups = new Set(places.map(({ group }) => group))
-  const steps = schedule.steps.map((step) =>
-    'group' in step && step.group !== undefined && !groups.has(step.group) ? { ...step, group: '' } : step,
-  )
+  const steps = schedule.steps
+    .map((step) => renamed(step, folded))
+    .map((step) =>
+      'group' in step && step.group !== undefined && !groups.has(step.group) ? { ...step, group: '' } : step,
+    )
   return fitting({ ...others, steps, topology: { machines } })
 }
 
@@ -147,9 +157,32 @@ const withOne = (
   change: (machine: MachineSpec) => MachineSpec,
 ): Topology => ({ machines: machines.map((machine) => (machine.id === id ? change(machine) : machine)) })
 
-/** Short times, and those that nobody needs left out. */
+/** Short times, and those that nobody needs left out. Steps come as they did, or as much sooner as calls, leases or boots are. */
 export function plainTuning(search: Search): void {
-  const { topology } = search.best
+  const { best } = search
+  const tuning = quickFor(best.topology)
+  const measures = [() => 1, ...PACES]
+  measures.some((of) =>
+    search.try({ ...best, tuning, steps: best.steps.map((step) => scaled(step, of(tuning) / of(best.tuning))) }),
+  )
+}
+
+const PACES: readonly ((tuning: Tuning) => number)[] = [
+  ({ callTimeoutMs }) => callTimeoutMs,
+  ({ fleet, updates }) => fleet?.ttlSeconds ?? updates?.initialMs ?? 1,
+  ({ bootMs, goodAfterMs }) => bootMs + goodAfterMs,
+]
+
+export function quickFor(topology: Topology): Tuning {
   const times = hasUpdates(topology) ? QUICK_UPDATES : QUICK
-  search.try({ ...search.best, tuning: hasFleet(topology) ? fleetTimes(times) : times })
+  return hasFleet(topology) ? fleetTimes(times) : times
+}
+
+/** Up to here a time is about latencies, which are the same at any pace. */
+const LATENCIES_MS = 50
+
+function scaled(step: Step, by: number): Step {
+  const time = (ms: number): number => Math.max(Math.min(ms, LATENCIES_MS), Math.round(ms * by))
+  const when = 'at' in step.when ? { at: time(step.when.at) } : { ...step.when, plusMs: time(step.when.plusMs) }
+  return 'forMs' in step && step.forMs !== undefined ? { ...step, when, forMs: time(step.forMs) } : { ...step, when }
 }

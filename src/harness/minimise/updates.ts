@@ -1,11 +1,11 @@
 // What minimising does about updates: machines that are all alike, and no updates at all where none are needed.
 
-import { LADDER } from '../actions/versions.ts'
-import { hasUpdates, type MachineSpec } from '../machine/topology.ts'
-import { notApplicable } from '../schedule/kinds.ts'
-import { compareVersions } from '../updates/version.ts'
-import type { Step } from '../schedule/schedule.ts'
-import type { Search } from './minimise-search.ts'
+import { LADDER } from '../../actions/versions.ts'
+import { hasUpdates, type MachineSpec } from '../../machine/topology.ts'
+import { notApplicable } from '../../schedule/kinds.ts'
+import { compareVersions } from '../../updates/version.ts'
+import type { Step } from '../../schedule/schedule.ts'
+import type { Search } from './search.ts'
 
 /** The lowest versions that people publish, in the same order. */
 export function plainVersions(search: Search): void {

@@ -1,10 +1,10 @@
 // Which of two schedules is the simpler one. It is decided here, once and for every part of a schedule: passes propose, and
 // this order says whether a proposal is one. Because it is total, finds from different seeds can meet in one schedule.
 
-import { parseGoDuration } from '../locksmith/go-duration.ts'
-import type { MachineSpec } from '../machine/topology.ts'
-import { kinds, namedBy, placeOf } from '../schedule/kinds.ts'
-import { type Schedule, type Step, TRIGGER_EVENTS, type When } from '../schedule/schedule.ts'
+import { parseGoDuration } from '../../locksmith/go-duration.ts'
+import type { MachineSpec } from '../../machine/topology.ts'
+import { kinds, namedBy, placeOf } from '../../schedule/kinds.ts'
+import { type Schedule, type Step, TRIGGER_EVENTS, type When } from '../../schedule/schedule.ts'
 
 /** Seeds up to this one are as good as each other, until all else is the same. */
 export const MOST_PLAIN_SEED = 2
@@ -26,15 +26,17 @@ const MEASURES: readonly ((schedule: Schedule) => number)[] = [
   ({ steps }) => steps.length,
   ({ topology }) => topology.machines.length,
   ({ tuning }) => (tuning.updates ? 1 : 0) + (tuning.fleet ? 1 : 0),
+  ({ tuning }) => tuning.bootMs,
+  ({ topology }) => sum(topology.machines, ({ window, blackout }) => (window?.also || blackout ? 1 : 0)),
   ({ topology }) => sum(topology.machines, ({ window }) => (window ? parseGoDuration(window.length) : 0)),
   ({ startsAt }) => (startsAt === undefined ? 0 : rankIn(STARTS, startsAt)),
   ({ topology }) => sum(topology.machines, oddities),
   ({ steps }) => sum(steps, ({ do: kind }) => placeOf(kind) + (kinds[kind].rare ? RARE : 0)),
-  ({ steps }) => sum(steps, ({ when }) => ('on' in when ? (when.machine === undefined ? 1 : 2) : 0)),
-  ({ steps }) => sum(steps, (step) => JSON.stringify({ ...step, when: 0, forMs: 0 }).length),
-  ({ steps }) => sum(steps, (step) => unroundness(delayOf(step.when)) + unroundness(lengthOf(step))),
+  ({ steps }) => sum(steps, ({ when }) => awkwardness(when)),
+  ({ steps }) => sum(steps, (step) => JSON.stringify({ ...step, when: 0, forMs: 0 }).replaceAll(NUMBER, ':0').length),
+  ({ steps }) => sum(numbersIn(steps), unroundness),
   ({ steps }) => sum(steps, ({ when }) => ('on' in when ? TRIGGER_EVENTS.indexOf(when.on) : 0)),
-  ({ steps }) => sum(steps, (step) => delayOf(step.when) + lengthOf(step)),
+  ({ steps }) => sum(numbersIn(steps), (number) => number),
   ({ topology, steps }) => {
     const places = new Map(topology.machines.map(({ id }, index) => [id, index]))
     return sum(steps.flatMap(namedBy), (id) => places.get(id) ?? 0)
@@ -48,8 +50,14 @@ export function isSimpler(one: Schedule, other: Schedule): boolean {
     const difference = measure(one) - measure(other)
     if (difference !== 0) return difference < 0
   }
-  return JSON.stringify(one) < JSON.stringify(other)
+  return textOf(one) < textOf(other)
 }
+
+/** The same for schedules that differ in no more than the order of their fields. */
+export const textOf = ({ seed, startsAt, steps, topology, tuning }: Schedule): string =>
+  JSON.stringify([seed, startsAt, steps.map(fieldsOf), topology.machines.map(fieldsOf), tuning])
+
+const fieldsOf = (value: object) => Object.entries(value).sort(([one], [other]) => (one < other ? -1 : 1))
 
 /** What stands in the list before a schedule is simpler than it. */
 export function simplestFirst(schedules: readonly Schedule[]): readonly Schedule[] {
@@ -78,8 +86,6 @@ function oddities({
   timeZone,
   image,
   spare,
-  window,
-  blackout,
   bootMs,
   after,
   soakMs,
@@ -95,8 +101,6 @@ function oddities({
     timeZone !== undefined,
     image !== undefined,
     spare !== undefined,
-    window?.also !== undefined,
-    blackout !== undefined,
     bootMs !== undefined,
     after !== undefined,
     soakMs !== undefined,
@@ -104,9 +108,19 @@ function oddities({
   return odd.filter(Boolean).length + Object.keys(fleet?.metadata ?? {}).length
 }
 
+/** A whole second is plainer than an event, and that is plainer than any other time. */
+function awkwardness(when: When): number {
+  if ('at' in when) return when.at % 1_000 === 0 ? 0 : 2
+  return (when.machine === undefined ? 0 : 2) + (when.nth ?? 1)
+}
+
 export const delayOf = (when: When): number => ('at' in when ? when.at : when.plusMs)
 
-const lengthOf = (step: Step): number => ('forMs' in step ? (step.forMs ?? 0) : 0)
+const NUMBER = /(?<="):-?\d+/g
+
+/** Instants, lengths and all others, without their signs. */
+const numbersIn = (steps: readonly Step[]): readonly number[] =>
+  (JSON.stringify(steps).match(NUMBER) ?? []).map((text) => Math.abs(Number(text.slice(1))))
 
 /** 0 is the roundest time, then come whole seconds; each further digit makes a number less round. */
 function unroundness(ms: number): number {

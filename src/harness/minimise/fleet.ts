@@ -1,11 +1,12 @@
 // What minimising does about units: no fleet at all where none is needed, machines that are all alike, and no stranger unit
 // files than it takes.
 
-import { hasFleet, type MachineSpec } from '../machine/topology.ts'
-import { notApplicable } from '../schedule/kinds.ts'
-import type { Schedule, Step } from '../schedule/schedule.ts'
-import type { Search } from './minimise-search.ts'
-import { eachStep } from './minimise-steps.ts'
+import { hasFleet, type MachineSpec } from '../../machine/topology.ts'
+import { notApplicable } from '../../schedule/kinds.ts'
+import type { Schedule, Step } from '../../schedule/schedule.ts'
+import { onPlainClusters } from './cluster.ts'
+import type { Search } from './search.ts'
+import { eachStep } from './steps.ts'
 
 /** No machine runs units, or else all that do say the same of themselves. */
 export function plainFleet(search: Search): void {
@@ -23,7 +24,18 @@ export function plainFleet(search: Search): void {
   search.try({ ...best, topology: { machines: alike } })
 }
 
-const PLAIN_FILE = '[Service]\nExecStart=/usr/bin/app\n'
+/** No unit asks for metadata, on a plain cluster: a zone was often only a way to have few machines to choose from. */
+export function withoutZones(search: Search): void {
+  const { best } = search
+  const steps = best.steps.map((step) =>
+    'file' in step && step.file !== undefined
+      ? { ...step, file: step.file.replaceAll(/^MachineMetadata=.*\n?/gm, '') }
+      : step,
+  )
+  onPlainClusters({ ...best, steps }).some((candidate) => search.try(candidate))
+}
+
+export const PLAIN_FILE = '[Service]\nExecStart=/usr/bin/app\n'
 
 /** The 2 of `a@2.service`. */
 const INSTANCE = /(?<=@)\w+(?=\.)/g

@@ -1,25 +1,31 @@
 // What minimising does about steps: as few as will do, each of the simplest kind and with no more to say than it must.
 
-import { namedBy, notApplicable, otherKinds, renamed, simplerSteps } from '../schedule/kinds.ts'
-import type { Step } from '../schedule/schedule.ts'
-import type { Search } from './minimise-search.ts'
+import { namedBy, notApplicable, otherKinds, renamed, simplerSteps } from '../../schedule/kinds.ts'
+import type { Step } from '../../schedule/schedule.ts'
+import type { Search } from './search.ts'
 
 /** Delta debugging (Zeller and Hildebrandt, 2002): halves first, then ever smaller pieces, down to single steps. */
 export function dropChunks(search: Search): void {
   for (let size = search.best.steps.length; size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
-    for (let from = search.best.steps.length - size; from >= 0; from--) {
-      const { steps } = search.best
-      if (from + size <= steps.length) search.trySteps(steps.toSpliced(from, size))
+    for (let from = search.best.steps.length - size; from >= 0; from -= size) {
+      search.try({ ...search.best, steps: search.best.steps.toSpliced(from, size) })
     }
+  }
+}
+
+/** A step that only makes latencies come out right is not needed with another seed. */
+export function dropSingles(search: Search): void {
+  for (let index = search.best.steps.length - 1; index >= 0; index--) {
+    search.trySteps(search.best.steps.toSpliced(index, 1))
   }
 }
 
 /** Two steps that only go together: the one takes back what the other does, or makes up for it. */
 export function dropPairs(search: Search): void {
   for (let first = 0; first < search.best.steps.length; first++) {
-    for (let second = first + 2; second < search.best.steps.length; second++) {
+    for (let second = first + 1; second < search.best.steps.length; second++) {
       const { steps } = search.best
-      if (search.trySteps(steps.toSpliced(second, 1).toSpliced(first, 1))) second = first + 1
+      if (search.trySteps(steps.toSpliced(second, 1).toSpliced(first, 1))) second = first
     }
   }
 }

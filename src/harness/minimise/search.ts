@@ -1,10 +1,11 @@
 // The best schedule so far, and what becomes of proposals. One that is simpler and still fails takes its place.
 
-import { membersOf } from '../machine/topology.ts'
-import { namedBy, placeOf, renamed } from '../schedule/kinds.ts'
-import { type Schedule, type Step, stepProblems, TRIGGER_EVENTS } from '../schedule/schedule.ts'
-import { settingProblems } from '../schedule/setting-schema.ts'
-import { delayOf, isSimpler, MOST_PLAIN_SEED } from './minimise-order.ts'
+import type { Event } from '../../history/event.ts'
+import { membersOf } from '../../machine/topology.ts'
+import { namedBy, placeOf, renamed } from '../../schedule/kinds.ts'
+import { type Schedule, type Step, stepProblems, TRIGGER_EVENTS } from '../../schedule/schedule.ts'
+import { settingProblems } from '../../schedule/setting-schema.ts'
+import { delayOf, isSimpler, MOST_PLAIN_SEED, simplestFirst, textOf } from './order.ts'
 
 /** Tried in place of a drawn seed. */
 export const PLAIN_SEEDS = Array.from({ length: MOST_PLAIN_SEED + 1 }, (_, seed) => seed)
@@ -16,6 +17,7 @@ export interface SearchOptions {
   readonly leastMembers: number
   readonly maxRuns: number
   readonly stop: () => boolean
+  readonly history: () => readonly Event[]
 }
 
 export class Search {
@@ -24,13 +26,18 @@ export class Search {
   #isNormal = false
   readonly #fails: (candidate: Schedule) => boolean
   readonly #options: SearchOptions
-  /** No proposal is run twice. */
-  readonly #seen = new Set<string>()
+  /** What did not fail is not run again. */
+  readonly #passed = new Set<string>()
 
   constructor(schedule: Schedule, fails: (candidate: Schedule) => boolean, options: SearchOptions) {
     this.best = schedule
     this.#fails = fails
     this.#options = options
+  }
+
+  /** Of the best schedule; empty where the caller does not tell. */
+  get history(): readonly Event[] {
+    return this.#options.history()
   }
 
   get spent(): boolean {
@@ -42,6 +49,7 @@ export class Search {
    * find that hangs on them stays as it was drawn, until it has lost enough.
    */
   try(candidate: Schedule): boolean {
+    if (this.spent) return false
     const normal = inNormalForm(candidate, this.#options.keepTopology)
     if (this.#take(normal)) {
       this.#isNormal = true
@@ -51,14 +59,42 @@ export class Search {
   }
 
   #take(candidate: Schedule): boolean {
-    if (!isSimpler(candidate, this.best) || this.#hasTooFewMembers(candidate) || !isValid(candidate)) return false
-    const text = JSON.stringify(candidate)
-    if (this.#seen.has(text) || this.spent) return false
-    this.#seen.add(text)
+    return isSimpler(candidate, this.best) && this.#takeIfFails(candidate)
+  }
+
+  #takeIfFails(candidate: Schedule): boolean {
+    const text = textOf(candidate)
+    if (this.#passed.has(text) || this.spent || this.#hasTooFewMembers(candidate) || !isValid(candidate)) return false
     this.runs++
-    if (!this.#fails(candidate)) return false
-    this.best = candidate
-    return true
+    if (this.#fails(candidate)) this.best = candidate
+    else this.#passed.add(text)
+    return this.best === candidate
+  }
+
+  /** Takes the simplest of them that fails, if it is simpler. No more than so many are looked at. */
+  trySimplest(candidates: readonly Schedule[], most: number): boolean {
+    return this.#takeFirst(
+      this.#inOrder(candidates)
+        .slice(0, most)
+        .filter((each) => isSimpler(each, this.best)),
+    )
+  }
+
+  /** The same, but any will do that has no more steps: finds that go on from the same schedule end in the same one. */
+  startOver(candidates: readonly Schedule[], most: number): boolean {
+    const short = candidates.filter(({ steps }) => steps.length <= this.best.steps.length)
+    return this.#takeFirst(this.#inOrder(short).slice(0, most))
+  }
+
+  #inOrder(candidates: readonly Schedule[]): readonly Schedule[] {
+    const normal = candidates.map((candidate) => inNormalForm(candidate, this.#options.keepTopology))
+    return simplestFirst([...new Map(normal.map((each) => [textOf(each), each])).values()])
+  }
+
+  #takeFirst(normal: readonly Schedule[]): boolean {
+    const isTaken = normal.some((candidate) => this.#takeIfFails(candidate))
+    this.#isNormal ||= isTaken
+    return isTaken
   }
 
   /** Takes other steps if they fail, with this seed or a plain one: fewer steps may need other latencies. */

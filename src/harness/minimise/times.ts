@@ -1,8 +1,9 @@
 // What minimising does about times. All go down the same ladder, so that finds which began at different instants meet.
 
-import { type Step, TRIGGER_EVENTS, type When } from '../schedule/schedule.ts'
-import type { Search } from './minimise-search.ts'
-import { eachStep } from './minimise-steps.ts'
+import type { Step, When } from '../../schedule/schedule.ts'
+import { sameInstants } from './history.ts'
+import type { Search } from './search.ts'
+import { eachStep } from './steps.ts'
 
 /** In milliseconds: seconds first, since what hangs on less is a race. */
 const ROUND = [1_000, 100, 10, 1].flatMap((unit) =>
@@ -14,24 +15,29 @@ const ROUND = [1_000, 100, 10, 1].flatMap((unit) =>
  * that win the race. A trigger that names a machine becomes one that names none.
  */
 export function plainInstants(search: Search): void {
-  eachStep(search, (step) => instants(step.when).map((when) => ({ ...step, when })))
+  eachStep(search, (step) =>
+    [...sameInstants(search, step), step.when]
+      .flatMap((when) => rounded(when, step.when))
+      .map((when) => ({ ...step, when })),
+  )
 }
 
-function instants(when: When): readonly When[] {
-  if ('at' in when) return [...new Set([0, 1_000, ...near(when.at)])].map((at) => ({ at }))
+/** A time stands in for an event only if it is a round one: `slot.written` says more than 1,347 ms. */
+function rounded(when: When, own: When): readonly When[] {
+  if ('at' in when) {
+    const times = 'at' in own ? near(when.at) : [2_000, 5_000, ...around(when.at, 1_000)]
+    return [0, 1_000, ...times].map((at) => ({ at }))
+  }
   const { on, machine, plusMs } = when
-  const others = TRIGGER_EVENTS.slice(0, TRIGGER_EVENTS.indexOf(on)).map((event) => ({ on: event, plusMs: 0 }))
-  return [
-    ...[0, 1_000, 2_000, 5_000].map((at) => ({ at })),
+  const same = [
     { on, plusMs: 0 },
-    ...others,
-    ...(machine === undefined
-      ? []
-      : [
-          { on, machine, plusMs: 0 },
-          { on, plusMs },
-        ]),
-    ...near(plusMs).map((ms) => ({ ...when, plusMs: ms })),
+    { on, plusMs },
+  ]
+  if (when !== own) return same
+  return [
+    ...same,
+    ...(machine === undefined ? [] : same.map((each) => ({ on, machine, plusMs: each.plusMs }))),
+    ...[0, ...near(plusMs)].map((ms) => ({ ...when, plusMs: ms })),
   ]
 }
 
@@ -49,9 +55,11 @@ export function plainLengths(search: Search): void {
 
 /** Round times up to twice this one, then those that are just round enough. */
 function near(value: number): readonly number[] {
-  const just = [1_000, 500, 100, 50, 10].flatMap((unit) => [
-    Math.floor(value / unit) * unit,
-    Math.ceil(value / unit) * unit,
-  ])
+  const just = [1_000, 500, 100, 50, 10].flatMap((unit) => around(value, unit))
   return [...new Set([...ROUND, ...just])].filter((ms) => ms > 0 && ms <= 2 * value && ms !== value)
 }
+
+const around = (value: number, unit: number): readonly number[] => [
+  Math.floor(value / unit) * unit,
+  Math.ceil(value / unit) * unit,
+]

@@ -1,11 +1,11 @@
 import { describe, expect, test } from '@jest/globals'
 import fc from 'fast-check'
-import { hasFleet } from '../machine/topology.ts'
-import { scheduleArbitrary } from '../schedule/arbitrary.ts'
-import type { Schedule, Step } from '../schedule/schedule.ts'
-import { PLAIN, service } from '../invariants/fleet/fleet-story-fixture.ts'
+import { hasFleet } from '../../machine/topology.ts'
+import { scheduleArbitrary } from '../../schedule/arbitrary.ts'
+import type { Schedule, Step } from '../../schedule/schedule.ts'
+import { PLAIN, service } from '../../invariants/fleet/fleet-story-fixture.ts'
 import { minimise } from './minimise.ts'
-import { simplerSteps } from '../schedule/kinds.ts'
+import { simplerSteps } from '../../schedule/kinds.ts'
 
 const drawn = scheduleArbitrary({ pace: 'quick', maxSteps: 20, updates: 'never', fleet: 'always' })
 const count = ({ steps }: Schedule, kind: string): number => steps.filter((step) => step.do === kind).length

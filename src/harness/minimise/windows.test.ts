@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals'
 import fc from 'fast-check'
-import { parseGoDuration } from '../locksmith/go-duration.ts'
-import { scheduleArbitrary } from '../schedule/arbitrary.ts'
-import type { Schedule } from '../schedule/schedule.ts'
+import { parseGoDuration } from '../../locksmith/go-duration.ts'
+import { scheduleArbitrary } from '../../schedule/arbitrary.ts'
+import type { Schedule } from '../../schedule/schedule.ts'
 import { minimise } from './minimise.ts'
 
 const drawn = scheduleArbitrary({ pace: 'quick', updates: 'never', fleet: 'never' })

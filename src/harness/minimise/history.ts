@@ -1,0 +1,35 @@
+// What the history of a find says of its steps: which of them never took place, and when the others did. So the same run can be
+// written in other words, which other passes get further with.
+
+import type { Event } from '../../history/event.ts'
+import { type Step, TRIGGER_EVENTS, type When } from '../../schedule/schedule.ts'
+import type { Search } from './search.ts'
+
+/** Steps whose trigger did not come, or that were skipped for another reason, go all at once. */
+export function dropSkipped(search: Search): void {
+  const { best, history } = search
+  const skipped = new Set(history.flatMap((event) => (event.kind === 'step.skipped' ? [event.step] : [])))
+  search.try({ ...best, steps: best.steps.filter((_, index) => !skipped.has(index + 1)) })
+}
+
+/** So many events before a step may be what it is about. */
+const MOST_CAUSES = 3
+
+/**
+ * Other words for the instant of a step: its time, and the last events before it. A time stays right when the steps go that brought
+ * an event about; an event stays right on another cluster and at another pace.
+ */
+export function sameInstants({ best, history }: Search, step: Step): readonly When[] {
+  const number = best.steps.indexOf(step) + 1
+  const from = history.findIndex((event) => event.kind === 'phase' && event.phase === 'storm')
+  const until = history.findIndex((event) => event.kind === 'step.applied' && event.step === number)
+  const [storm, applied] = [history[from], history[until]]
+  if (storm === undefined || applied === undefined) return []
+  const since = ({ at }: Event): number => Math.round(applied.at - at)
+  const before = history.slice(from, until)
+  const causes = TRIGGER_EVENTS.flatMap((on) => {
+    const event = before.findLast(({ kind }) => kind === on)
+    return event ? [{ on, plusMs: since(event) }] : []
+  })
+  return [{ at: since(storm) }, ...causes.toSorted((one, other) => one.plusMs - other.plusMs).slice(0, MOST_CAUSES)]
+}

@@ -1,0 +1,140 @@
+// Whatever a find began with, some small schedule may do as well. Passes that change one thing at a time do not get there where two
+// have to change together, so here small schedules are tried whole, the simplest first, and finds which have nothing in common but the
+// bug meet. They are made from what steps can do, and from nothing that is known of any bug.
+
+import { LADDER } from '../../actions/versions.ts'
+import { notApplicable, plainSteps } from '../../schedule/kinds.ts'
+import type { Operation, Schedule, Step, TriggerEvent, When } from '../../schedule/schedule.ts'
+import { onPlainClusters, quickFor } from './cluster.ts'
+import { PLAIN_FILE } from './fleet.ts'
+import type { Search } from './search.ts'
+
+const MOST_MACHINES = 3
+
+/** With more steps there are too many ways to change a find. */
+export const FEW_STEPS = 4
+
+/** Of each kind of schedules so many are tried, where a trial costs little; with units or updates it takes three times as long. */
+const mostRuns = ({ tuning }: Schedule): number => (tuning.fleet || tuning.updates ? 200 : 600)
+
+const AT_ONCE: When = { at: 0 }
+/** When what was asked for at once is answered, and when it is done. */
+const NEXT: When = { at: 100 }
+const LATER: When = { at: 1_000 }
+
+/** Those two, and the moments at which a machine is in the middle of something. */
+function momentsIn({ tuning }: Schedule): readonly When[] {
+  const after = (...events: readonly TriggerEvent[]) => [AT_ONCE, LATER, ...events.map((on) => ({ on, plusMs: 0 }))]
+  if (tuning.fleet) return after('unit.placed', 'unit.claimed', 'unit.up')
+  if (tuning.updates)
+    return after('rollout.granted', 'slot.writing', 'slot.written', 'update.installed', 'boot.slot', 'boot.good')
+  return after('lock.granted', 'lock.attempt', 'reboot.started')
+}
+
+/** The schedule on each small cluster, with short times. */
+const onSmallClusters = (schedule: Schedule): readonly Schedule[] =>
+  onPlainClusters({ ...schedule, seed: 0, tuning: quickFor(schedule.topology) }, MOST_MACHINES)
+
+/** The plainest thing to ask of the cluster, alone or with one thing that happens on its way. */
+export function smallStories(search: Search, keepFiles: boolean): void {
+  const { best } = search
+  if (keepFiles && best.tuning.fleet && !best.steps.some(bringsUnit)) return
+  const withSteps = (stepsIn: (setting: Schedule) => readonly (readonly Step[])[]): readonly Schedule[] =>
+    onSmallClusters({ ...best, steps: [] }).flatMap((setting) =>
+      stepsIn(setting).map((steps) => ({ ...setting, steps })),
+    )
+  const machines = best.topology.machines.map(({ channel: _, fleet: __, ...spec }) => spec)
+  const bare = onSmallClusters({ ...best, topology: { machines }, steps: [] })
+  const short = [
+    ...bare.map((setting) => ({ ...setting, steps: [openingOf(setting)] })),
+    ...withSteps((setting) => {
+      const opening = openingOf(setting, keepFiles ? best.steps : [])
+      return [[], ...[opening, { ...opening, when: LATER }, ...failing(opening)].map((step) => [step])]
+    }),
+  ]
+  if (search.startOver(short, mostRuns(best)) || best.steps.length < 2) return
+  const stories = withSteps((setting) => {
+    const opening = openingOf(setting, best.steps)
+    return anyStep({ ...setting, steps: [opening] }).map((next) => [opening, next])
+  })
+  search.startOver(stories, mostRuns(best))
+}
+
+const bringsUnit = (step: Step): step is Step & { readonly unit: string; readonly file: string } =>
+  'file' in step && step.file !== undefined
+
+/** A unit, a release or a reboot: the first that these steps have, or a plain one. */
+function openingOf({ topology, tuning }: Schedule, steps: readonly Step[] = []): Step {
+  const [when, machine] = [AT_ONCE, topology.machines[0]?.id ?? '']
+  if (tuning.fleet) {
+    const own = steps.find(bringsUnit)
+    return { unit: 'a.service', file: PLAIN_FILE, ...own, when, do: 'start-unit', machine }
+  }
+  return tuning.updates
+    ? { when, do: 'publish', version: LADDER[0], channel: 'alpha' }
+    : { when, do: 'ask-reboot', machine }
+}
+
+/** The find's own steps, or all but one, at other instants and on a small cluster. */
+export function otherInstants(search: Search): void {
+  const { best } = search
+  const timings = best.steps.reduce<readonly (readonly Step[])[]>(
+    (before, step) => {
+      const instants = [AT_ONCE, NEXT, LATER, step.when]
+      return before.flatMap((steps) => instants.map((when) => [...steps, { ...step, when }]))
+    },
+    [[]],
+  )
+  const distinct = (all: typeof timings) => [...new Map(all.map((steps) => [JSON.stringify(steps), steps])).values()]
+  const shorter = timings.flatMap((steps) => steps.map((_, index) => steps.toSpliced(index, 1)))
+  ;[shorter, timings].some((all) => {
+    const begun = distinct(all).filter((steps) => steps.some(({ when }) => 'at' in when && when.at === 0))
+    return search.trySimplest(
+      begun.flatMap((steps) => onSmallClusters({ ...best, steps })),
+      mostRuns(best),
+    )
+  })
+}
+
+/** The find with another step in the place of one of its own, on its own cluster or on a small one. */
+export function otherSteps(search: Search): void {
+  const { best } = search
+  const others = [best, ...onSmallClusters(best)].flatMap((setting) =>
+    [...anyStep(setting), ...setting.steps.flatMap(failing)].flatMap((step) =>
+      setting.steps.map((_, index) => ({ ...setting, steps: setting.steps.with(index, step) })),
+    ),
+  )
+  search.trySimplest(others, mostRuns(best))
+}
+
+/**
+ * What can be done to a machine, a unit or a release of the schedule. A fault lasts as long as one that it has, or for two calls; where
+ * units run, until they have moved.
+ */
+function anyStep(schedule: Schedule): readonly Step[] {
+  const { topology, tuning, steps } = schedule
+  const own = steps.flatMap((step) => ('forMs' in step ? (step.forMs ?? []) : []))
+  const lengths = [...new Set([(tuning.fleet ? 10 : 2) * tuning.callTimeoutMs, ...own])]
+  const daemon = tuning.fleet ? 'fleet' : tuning.updates ? 'update engine' : 'lock daemon'
+  const ofMachines = topology.machines.flatMap(({ id: machine }) =>
+    lengths.flatMap((forMs): readonly Operation[] => [
+      ...plainSteps(machine, forMs),
+      { do: 'cut', machine, direction: 'both', forMs },
+      { do: 'crash-daemon', machine, daemon, forMs },
+    ]),
+  )
+  return [...ofMachines, ...steps.flatMap(undoing)]
+    .filter((step) => notApplicable(step, topology) === undefined)
+    .flatMap((step) => momentsIn(schedule).map((when): Step => ({ when, ...step })))
+}
+
+function undoing(step: Step): readonly Operation[] {
+  if (step.do === 'start-unit') return ENDS.map((end) => ({ do: end, machine: step.machine, unit: step.unit }))
+  return step.do === 'publish' ? [{ do: 'withdraw', version: step.version }] : []
+}
+
+const ENDS = ['stop-unit', 'unload-unit', 'destroy-unit'] as const
+
+/** A release as one that is refused, and as one that its machine falls back from. */
+const failing = (step: Step): readonly Step[] =>
+  step.do === 'publish' ? (['corrupt', 'hangs'] as const).map((behaviour) => ({ ...step, behaviour })) : []
