@@ -107,16 +107,15 @@ const IN_ORDER = 'a disk keeps the order of its writes, expected no lateMs'
 
 /** One of these kinds of calls, and what becomes of them: they never arrive, are done at once, or when their caller has gone on. */
 export const lostCalls = (among: readonly Calls[], { callTimeoutMs }: Tuning): fc.Arbitrary<LostAnswers> =>
-  fc
-    .record({
-      calls: fc.constantFrom(...among),
-      fate: fc.constantFrom('never', 'at once', 'late'),
-      // no longer than what a request may take that its caller has given up
-      lateMs: fc.integer({ min: 1, max: Math.ceil(callTimeoutMs / 2) }),
-    })
-    .map(({ calls, fate, lateMs }) =>
-      fate === 'late' && calls !== 'disk' ? { calls, applied: true, lateMs } : { calls, applied: fate === 'at once' },
+  fc.constantFrom(...among).chain((calls) => {
+    const late = LATEST[calls].map((most) =>
+      fc.integer({ min: 1, max: Math.ceil(most * callTimeoutMs) }).map((lateMs) => ({ calls, applied: true, lateMs })),
     )
+    return fc.oneof(fc.constant({ calls, applied: false }), fc.constant({ calls, applied: true }), ...late)
+  })
+
+/** By how many time-outs a call may be late. A server gives a request up; a member that hung carries a write out whenever it goes on. */
+const LATEST: Readonly<Record<Calls, readonly number[]>> = { writes: [0.5, 4], reads: [], requests: [0.5], disk: [] }
 
 /** With more of them it is as if the machine were cut off. */
 const MOST_COUNTED = 3

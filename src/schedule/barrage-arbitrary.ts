@@ -67,14 +67,17 @@ function outages({ topology, tuning: { callTimeoutMs, fleet } }: Setting): fc.Ar
   const outage = fc
     .record({
       machine: fc.constantFrom(...machines),
-      how: fc.constantFrom('cut', 'cut', 'hang', 'power-cut', 'power-cut'),
+      how: fc.constantFrom('cut', 'cut', 'hang', 'power-cut', 'remove-machine'),
       at: fc.integer({ min: callTimeoutMs, max: 3 * callTimeoutMs }),
       forMs: fc.integer({ min: ttlMs, max: 3 * ttlMs }),
       compacts: fc.boolean(),
     })
     .map(({ machine, how, at, forMs, compacts }): readonly Step[] => {
       const when = { at }
-      if (how === 'power-cut') return [{ when, do: how, machine, ...(members.includes(machine) && { forMs }) }]
+      if (how === 'power-cut' || how === 'remove-machine') {
+        // without its members the store would be lost, and that would be all
+        return [members.includes(machine) ? { when, do: 'power-cut', machine, forMs } : { when, do: how, machine }]
+      }
       const away: Step =
         how === 'cut' ? { when, do: how, machine, direction: 'both', forMs } : { when, do: how, machine, forMs }
       // when it is back, the store may not be able to tell it what it has missed
@@ -115,6 +118,10 @@ function troubles(
   if (calls.includes('writes') && membersOf(topology).length > 0) {
     const cuts = fc.record({ direction: fc.constantFrom('both', 'answers'), forMs: duration(tuning) })
     stopping.push(cuts.map((cut) => ({ do: 'cut', machine, ...cut })))
+    const slow = (['slow-link', 'slow-peers'] as const).flatMap(
+      (kind): fc.Arbitrary<Operation> | [] => faults[kind].arbitrary(setting) ?? [],
+    )
+    stopping.push(fc.oneof(...slow))
   }
   if (calls.includes('requests')) {
     const server = faults[daemon === 'update engine' ? 'impair-updates' : 'impair-fleetlock'].arbitrary(setting)

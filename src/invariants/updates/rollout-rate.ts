@@ -50,7 +50,7 @@ export const rolloutRate: Invariant = {
 
 /** The instances of a track whose grants can still count, and who has tried what. */
 class Track {
-  /** Granted no longer ago than `#longest`. */
+  /** Granted no longer ago than `#longest`, or still at it. */
   readonly granted = new Map<MachineId, Instance>()
   readonly #longest: number
   readonly #triers = new Map<string, Set<MachineId>>()
@@ -77,17 +77,23 @@ class Track {
   }
 
   /** The other machines whose grants count at `at`. */
-  count(machine: MachineId, at: number, { periodMs, updateTimeoutMs }: Policy): { recent: number; inProgress: number } {
+  count(
+    machine: MachineId,
+    at: number,
+    { periodMs, updateTimeoutMs }: Policy,
+  ): Record<'recent' | 'inProgress' | 'timedOut', number> {
     let recent = 0
     let inProgress = 0
+    let timedOut = 0
     for (const [other, { grantedAt = -Infinity, lastCheckAt, updateInProgress }] of this.granted) {
       const ageMs = at - grantedAt
-      if (ageMs > this.#longest) this.granted.delete(other)
+      if (ageMs > this.#longest && !updateInProgress) this.granted.delete(other)
       if (other === machine || at - lastCheckAt >= DAY_MS) continue
       if (ageMs < periodMs) recent++
       if (updateInProgress && ageMs <= updateTimeoutMs) inProgress++
+      else if (updateInProgress) timedOut++
     }
-    return { recent, inProgress }
+    return { recent, inProgress, timedOut }
   }
 }
 
@@ -123,8 +129,9 @@ function excess(
   const isFirst = policy.safeMode && !track.hasTried(target) && previous?.lastUpdateVersion !== target
   const max = isFirst ? 1 : policy.maxUpdatesPerPeriod
   const limit = isFirst ? 'the limit was 1 until one machine had tried it' : `the limit was ${max}`
-  const { recent, inProgress } = track.count(machine, at, policy)
+  const { recent, inProgress, timedOut } = track.count(machine, at, policy)
   if (recent >= max) return `${limit}, and ${recent} had been granted within the ${policy.periodMs} ms before`
   if (inProgress >= max) return `${limit}, and ${inProgress} were in progress`
+  if (policy.safeMode && timedOut >= max) return `${limit}, and ${timedOut} had run out of time in safe mode`
   return undefined
 }

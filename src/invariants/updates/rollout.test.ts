@@ -100,6 +100,15 @@ describe('rollout-rate', () => {
     breaks(story, 'rollout-rate', /the limit was 1, and 1 were in progress\.$/)
   })
 
+  test('in safe mode it is violated by a grant after too many have run out of time', () => {
+    const story = offered()
+      .policy({ ...LIMITED, safeMode: true })
+      .grant('m0', '2.0.0')
+      .wait(60_001)
+      .grant('m1', '2.0.0')
+    breaks(story, 'rollout-rate', /and 1 had run out of time in safe mode\.$/)
+  })
+
   test('frees the slot of one that ran out of time, or was not seen for a day', () => {
     const late = offered().policy(LIMITED).grant('m0', '2.0.0').wait(60_001).grant('m1', '2.0.0')
     expect(violatedBy(late.judged())).toEqual([])
