@@ -4,7 +4,7 @@ import fc from 'fast-check'
 import { z } from 'zod'
 import { hasUpdates } from '../machine/topology.ts'
 import { noUpdateServer } from '../steps/missing.ts'
-import { type Behaviour, BEHAVIOURS, buildRelease, UNTRUSTED } from '../worlds/world.ts'
+import { type Behaviour, BEHAVIOURS, buildRelease, UNTRUSTED, SOUND } from '../worlds/world.ts'
 import type { Action } from './action.ts'
 import { administered } from './operator.ts'
 import { channelSchema, drawnVersion, versionSchema } from './versions.ts'
@@ -82,3 +82,9 @@ const WORDS: Readonly<Record<Exclude<Behaviour, 'boots'>, string>> = {
   'bad-signature': 'with a bad signature',
   unsigned: 'without a signature',
 }
+
+/** Nearly all of these get as far as a boot. */
+export const mostlyInstalled: fc.Arbitrary<Behaviour> = fc.oneof(
+  { weight: 6, arbitrary: fc.constantFrom('boots', 'boots', 'boots', ...SOUND) },
+  { weight: 1, arbitrary: drawnBehaviour },
+)

@@ -3,8 +3,7 @@
 
 import fc from 'fast-check'
 import { z } from 'zod'
-import { FLEETLOCK_HOST, membersOf } from '../machine/topology.ts'
-import { hasFleetLock } from '../machine/fleetlock.ts'
+import { FLEETLOCK_HOST, membersOf, hasFleetLock } from '../machine/topology.ts'
 import type { Tuning } from '../machine/tuning.ts'
 import type { Program } from '../runtime/operation.ts'
 import { forMsField } from '../steps/fields.ts'

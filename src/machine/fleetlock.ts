@@ -47,10 +47,6 @@ const post: Post = function* (path, body, headers) {
   return yield* new Call<FleetLockPosted>(FLEETLOCK_PORT, { path, body, headers } satisfies FleetLockPost)
 }
 
-/** Does any machine ask a FleetLock server? Then there is one. */
-export const hasFleetLock = ({ machines }: Topology): boolean =>
-  machines.some(({ strategy }) => strategy === 'fleetlock')
-
 /** What the server is told: one slot for each group that the topology names. */
 export const fleetLockConfig = (topology: Topology, tuning: Tuning): FleetLockConfig => ({
   tryForMs: tuning.callTimeoutMs / 2,

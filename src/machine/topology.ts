@@ -109,3 +109,7 @@ export const groupsOf = (topology: Topology): readonly string[] => [
 ]
 
 export const majorityOf = (members: number): number => Math.floor(members / 2) + 1
+
+/** Does any machine ask a FleetLock server? Then there is one. */
+export const hasFleetLock = ({ machines }: Topology): boolean =>
+  machines.some(({ strategy }) => strategy === 'fleetlock')

@@ -121,7 +121,7 @@ function troubles(
     const slow = (['slow-link', 'slow-peers'] as const).flatMap(
       (kind): fc.Arbitrary<Operation> | [] => faults[kind].arbitrary(setting) ?? [],
     )
-    stopping.push(fc.oneof(...slow))
+    if (slow.length > 0) stopping.push(fc.oneof(...slow))
   }
   if (calls.includes('requests')) {
     const server = faults[daemon === 'update engine' ? 'impair-updates' : 'impair-fleetlock'].arbitrary(setting)

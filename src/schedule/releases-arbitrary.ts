@@ -8,15 +8,14 @@ import { LADDER } from '../actions/versions.ts'
 import type { Setting } from '../machine/setting.ts'
 import type { Topology } from '../machine/topology.ts'
 import { CHANNEL_ORDER } from '../updates/rollout/catalogue.ts'
-import type { Behaviour } from '../worlds/world.ts'
 import type { Step, When } from './schedule.ts'
 
 /** Stands for the next version, which `rising` puts in its place. */
 const NEXT = LADDER[LADDER.length - 1] as string
 
 /** How releases do on machines, and how long people wait before each promotion. */
-export interface Releases {
-  readonly behaviours: fc.Arbitrary<Behaviour>
+interface Releases {
+  readonly behaviours: typeof drawnBehaviour
   readonly waitsMs: fc.Arbitrary<number>
 }
 

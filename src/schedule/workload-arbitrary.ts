@@ -4,14 +4,13 @@
 import fc from 'fast-check'
 import { reboots } from '../actions/ask-reboot.ts'
 import { actions } from '../actions/index.ts'
-import { drawnBehaviour } from '../actions/publish.ts'
+import { mostlyInstalled } from '../actions/publish.ts'
 import type { UnitPool } from '../actions/unit-pool.ts'
 import type { DrawnUnit } from '../actions/units-arbitrary.ts'
 import type { Setting } from '../machine/setting.ts'
 import { fleetOf, hasFleet, hasUpdates, membersOf, updatersOf } from '../machine/topology.ts'
-import { SOUND } from '../worlds/world.ts'
 import { configuredWrongly } from './long-stories-arbitrary.ts'
-import { delayed, firstRelease, releaseArbitrary, type Releases, rising } from './releases-arbitrary.ts'
+import { delayed, firstRelease, releaseArbitrary, rising } from './releases-arbitrary.ts'
 import type { Operation, Step } from './schedule.ts'
 
 export interface Workload {
@@ -76,14 +75,8 @@ function releases(setting: Setting): fc.Arbitrary<Workload> {
   const { topology, tuning } = setting
   const machines = updatersOf(topology)
   const promptMs = Math.ceil(tuning.callTimeoutMs / 10)
-  // mostly they get as far as a boot: of one that is refused there is little to interrupt
-  const brisk: Releases = {
-    behaviours: fc.oneof(
-      { weight: 6, arbitrary: fc.constantFrom('boots', 'boots', 'boots', ...SOUND) },
-      { weight: 1, arbitrary: drawnBehaviour },
-    ),
-    waitsMs: fc.constant(promptMs),
-  }
+  // of a release that is refused there is little to interrupt
+  const brisk = { behaviours: mostlyInstalled, waitsMs: fc.constant(promptMs) }
   const meanwhile = fc.record({
     on: fc.constantFrom('rollout.granted', 'update.installed', 'boot.good'),
     plusMs: fc.nat({ max: tuning.callTimeoutMs }),

@@ -1,8 +1,7 @@
 // What a cluster may lack that steps act on, as the reason why a step is not applicable. Undefined: it is there.
 
 import type { MachineId } from '../history/event.ts'
-import { hasFleetLock } from '../machine/fleetlock.ts'
-import { hasFleet, hasUpdates, machineOf, membersOf, type Topology } from '../machine/topology.ts'
+import { hasFleet, hasUpdates, machineOf, membersOf, type Topology, hasFleetLock } from '../machine/topology.ts'
 
 export const noMemberOn = (id: MachineId, topology: Topology): string | undefined =>
   machineOf(topology, id)?.roles.includes('etcd') === false ? `"${id}" runs no etcd member` : undefined

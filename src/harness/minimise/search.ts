@@ -8,7 +8,7 @@ import { settingProblems } from '../../schedule/setting-schema.ts'
 import { delayOf, isSimpler, MOST_PLAIN_SEED, simplestFirst, textOf } from './order.ts'
 
 /** Tried in place of a drawn seed. */
-export const PLAIN_SEEDS = Array.from({ length: MOST_PLAIN_SEED + 1 }, (_, seed) => seed)
+const PLAIN_SEEDS = Array.from({ length: MOST_PLAIN_SEED + 1 }, (_, seed) => seed)
 
 export interface SearchOptions {
   /** True: the cluster is somebody's own, and its machines keep their names. */

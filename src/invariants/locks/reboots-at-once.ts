@@ -1,7 +1,6 @@
 import type { MachineId } from '../../history/event.ts'
 import type { Semaphore } from '../../locksmith/semaphore.ts'
-import { hasFleetLock } from '../../machine/fleetlock.ts'
-import { machineOf, strategyOf } from '../../machine/topology.ts'
+import { machineOf, strategyOf, hasFleetLock } from '../../machine/topology.ts'
 import { hasHours } from '../../machine/window.ts'
 import { isCalm } from '../history/calm.ts'
 import { clock } from '../history/clock.ts'

@@ -12,9 +12,8 @@
 
 import { randomBytes } from 'node:crypto'
 import type Dockerode from 'dockerode'
-import { hasFleetLock } from '../../machine/fleetlock.ts'
 import { reference } from '../../machine/reference.ts'
-import { hasFleet, hasUpdates } from '../../machine/topology.ts'
+import { hasFleet, hasUpdates, hasFleetLock } from '../../machine/topology.ts'
 import { startOf } from '../../machine/window.ts'
 import type { Recording, Trial, World } from '../world.ts'
 import { type Addresses, addressesOf } from './trial/addresses.ts'

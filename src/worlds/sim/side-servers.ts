@@ -1,7 +1,6 @@
 // The servers that stand beside the machines of a simulation, where its topology wants them. They do not fail by themselves.
 
-import { hasFleetLock } from '../../machine/fleetlock.ts'
-import { hasUpdates } from '../../machine/topology.ts'
+import { hasUpdates, hasFleetLock } from '../../machine/topology.ts'
 import { LockServer } from './lock-server.ts'
 import type { SimContext } from './sim-context.ts'
 import { UpdateServer } from './update-server.ts'
