@@ -54,6 +54,15 @@ describe('minimise', () => {
     }
   })
 
+  test('puts one fault in the place of several, also in a long find', () => {
+    const asks = Array.from({ length: 4 }, (): Step => ({ when: { at: 0 }, do: 'ask-reboot', machine: 'm0' }))
+    const cut: Step = { when: { at: 0 }, do: 'power-cut', machine: 'm0', forMs: 1_000 }
+    const fails = (each: Schedule) =>
+      count(each, 'ask-reboot') === 4 && (count(each, 'power-cut') === 2 || count(each, 'hang') === 1)
+    const { schedule } = minimise(alone([...asks, cut, cut]), fails, { keepTopology: false })
+    expect(schedule.steps.map((step) => step.do)).toEqual([...asks.map((step) => step.do), 'hang'])
+  })
+
   test('a fault that lasts for less than a call lasts for a whole one if that will do', () => {
     const drawn = alone([{ when: { at: 0 }, do: 'hang', machine: 'm0', forMs: 56 }])
     const hangs = ({ steps: each }: Schedule) => each.some((step) => step.do === 'hang')

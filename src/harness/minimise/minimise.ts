@@ -10,7 +10,7 @@ import { dropMachines, plainCluster, plainMachines, plainTuning } from './cluste
 import { expectedOfSteps, plainFleet, plainUnits, withoutZones } from './fleet.ts'
 import { dropSkipped } from './history.ts'
 import { Search } from './search.ts'
-import { FEW_STEPS, otherInstants, otherSteps, smallStories } from './stories.ts'
+import { FEW_STEPS, oneFault, otherInstants, otherSteps, smallStories } from './stories.ts'
 import { dropChunks, dropPairs, dropSingles, otherOrders, plainFields, plainKinds, plainPlaces } from './steps.ts'
 import { plainInstants, plainLengths } from './times.ts'
 import { plainChannels, plainVersions, withoutPromotions } from './updates.ts'
@@ -84,7 +84,7 @@ export function minimise(
   while (stages.some(getsFurther));
   if (!keepTopology && !search.spent) {
     smallStories(search, keepFiles)
-    while ([...stages, [whereFew(otherInstants)], [whereFew(otherSteps)]].some(getsFurther));
+    while ([...stages, [oneFault], [whereFew(otherInstants)], [whereFew(otherSteps)]].some(getsFurther));
   }
   return { schedule: fieldsInOrder(expectedOfSteps(search.best)), runs: search.runs }
 }

@@ -3,7 +3,7 @@
 // bug meet. They are made from what steps can do, and from nothing that is known of any bug.
 
 import { LADDER } from '../../actions/versions.ts'
-import { notApplicable, plainSteps } from '../../schedule/kinds.ts'
+import { isFault, notApplicable, plainSteps } from '../../schedule/kinds.ts'
 import type { Operation, Schedule, Step, TriggerEvent, When } from '../../schedule/schedule.ts'
 import { onPlainClusters, quickFor } from './cluster.ts'
 import { PLAIN_FILE } from './fleet.ts'
@@ -104,6 +104,19 @@ export function otherSteps(search: Search): void {
       setting.steps.map((_, index) => ({ ...setting, steps: setting.steps.with(index, step) })),
     ),
   )
+  search.trySimplest(others, mostRuns(best))
+}
+
+/** What people did in the find, with one fault in the place of all: several often do together what another does alone. */
+export function oneFault(search: Search): void {
+  const { best } = search
+  if (best.steps.filter(isFault).length < 2) return
+  const others = [best, ...onSmallClusters(best)].flatMap((setting) => {
+    const asked = setting.steps.filter((step) => !isFault(step))
+    return anyStep(setting)
+      .filter(isFault)
+      .map((fault) => ({ ...setting, steps: [...asked, fault] }))
+  })
   search.trySimplest(others, mostRuns(best))
 }
 
