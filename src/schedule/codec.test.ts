@@ -16,6 +16,11 @@ describe('schedules as text', () => {
     fc.assert(fc.property(updating, (schedule) => expect(parseSchedule(formatSchedule(schedule))).toEqual(schedule)))
   })
 
+  test('and each of thousands as hunts draw them, since what is rare there ends in a result that nobody could open', () => {
+    for (const schedule of fc.sample(scheduleArbitrary({ turns: true }), { seed: 1, numRuns: 3_000 }))
+      expect(() => parseSchedule(formatSchedule(schedule))).not.toThrow()
+  })
+
   const good = JSON.parse(formatSchedule(fc.sample(drawn, { seed: 1, numRuns: 1 })[0]!)) as Record<string, unknown>
   const at = { at: 0 }
   const withStep = (step: unknown) => ({ ...good, steps: [step] })

@@ -18,7 +18,11 @@ export function apartInTurns(schedule: Schedule): Schedule {
   switch (chance % KINDS) {
     case 0: {
       const soakMs = 4 * (tuning.bootMs + tuning.goodAfterMs)
-      const soaking = longer(schedule, (machine) => ({ ...machine, soakMs }), soakMs)
+      const soaking = longer(
+        schedule,
+        (machine) => (machine.strategy === 'reboot' ? machine : { ...machine, soakMs }),
+        soakMs,
+      )
       return { ...soaking, steps: [...crashedWhileSoaking(topology, soakMs, chance), ...soaking.steps] }
     }
     case 1: {
