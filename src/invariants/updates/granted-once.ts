@@ -1,25 +1,68 @@
+import type { Event, EventOf, MachineId } from '../../history/event.ts'
 import { clock } from '../history/clock.ts'
+import { eventsAmong } from '../history/kinds.ts'
+import { memoised } from '../history/memo.ts'
 import { each, type Invariant } from '../invariant.ts'
-import { instancesOf, isGrant } from './instances.ts'
+import type { Violation } from '../verdict.ts'
+import { instancesOf, type InstanceVersion, isGrant } from './instances.ts'
+import type { View } from '../history/view.ts'
 
 /**
- * A reboot may have to wait for long: for its turn, or for the window. Whoever is granted its release anew meanwhile takes another
- * place in the rollout each time, and the rest of the group waits. Source: flatcar/nebraska #371, #853 (machines that waited for
- * their reboot over a weekend counted as failed).
+ * Each grant takes a place in the rollout, and the rest of the group waits. A reboot may have to wait for long, for its turn or for
+ * the window, and a machine that fell back asks for ever. Sources: flatcar/nebraska #371, #853 (machines that waited for their
+ * reboot over a weekend counted as failed); flatcar #1924 (granted again at every check).
  */
 export const grantedOnce: Invariant = {
   id: 'granted-once',
-  promise: 'A machine that is at an update, or waits for its reboot, is not granted that release anew.',
+  promise:
+    'A machine that is at an update, waits for its reboot or has fallen back from it is not granted that release anew.',
   nature: 'safety',
   cases: 'grant',
-  judge: (view) =>
-    each(instancesOf(view).filter(isGrant), ({ instance, previous, event }) => {
-      if (!previous?.updateInProgress || instance?.lastUpdateVersion !== previous.lastUpdateVersion) return undefined
-      const { machine, track, lastUpdateVersion: version } = previous
-      return {
-        says: `${machine} of ${track} was granted ${version} anew at ${clock(event.at)}, though it ${previous.status === 'Installed' ? 'had installed that and waited for its reboot' : 'was at that update'}.`,
-        at: event.at,
-        events: [event.id],
-      }
-    }),
+  judge: (view) => each(instancesOf(view).filter(isGrant), (grant) => whileAtIt(grant) ?? afterFallback(view, grant)),
 }
+
+function whileAtIt({ instance, previous, event }: InstanceVersion): Violation | undefined {
+  if (!previous?.updateInProgress || instance?.lastUpdateVersion !== previous.lastUpdateVersion) return undefined
+  const { machine, track, lastUpdateVersion: version } = previous
+  return {
+    says: `${machine} of ${track} was granted ${version} anew at ${clock(event.at)}, though it ${previous.status === 'Installed' ? 'had installed that and waited for its reboot' : 'was at that update'}.`,
+    at: event.at,
+    events: [event.id],
+  }
+}
+
+function afterFallback(view: View, { event }: InstanceVersion): Violation | undefined {
+  const fallback = grantsInVain(view).get(event)
+  if (fallback === undefined) return undefined
+  const { machine, version, at, id } = fallback
+  return {
+    says: `${machine} was granted ${version} for the second time at ${clock(event.at)} since it fell back from that at ${clock(at)}.`,
+    at: event.at,
+    events: [id, event.id],
+  }
+}
+
+type Fallback = EventOf<'update.rolled-back'>
+
+/**
+ * Grants of the release that their machine fell back from last, but for the first: that may have been on its way. A new machine in its
+ * place has fallen back from none.
+ */
+const grantsInVain = memoised((view): ReadonlyMap<Event, Fallback> => {
+  const granted = new Map<Event, InstanceVersion>(
+    instancesOf(view).flatMap((one) => (isGrant(one) ? [[one.event, one]] : [])),
+  )
+  const last = new Map<MachineId, Fallback>()
+  const grantedSince = new Set<Fallback>()
+  const inVain = new Map<Event, Fallback>()
+  for (const event of eventsAmong(view, 'update.rolled-back', 'machine.on', 'store.put')) {
+    if (event.kind === 'update.rolled-back') last.set(event.machine, event)
+    if (event.kind === 'machine.on' && event.disk === 'new') last.delete(event.machine)
+    const instance = granted.get(event)?.instance
+    const fallback = instance && last.get(instance.machine)
+    if (!fallback || fallback.version !== instance.lastUpdateVersion) continue
+    if (grantedSince.has(fallback)) inVain.set(event, fallback)
+    grantedSince.add(fallback)
+  }
+  return inVain
+})

@@ -46,6 +46,30 @@ describe('granted-once', () => {
       /^m0 of alpha was granted 2\.0\.0 anew at 00:00\.0, though it was at that update\.$/,
     ))
 
+  describe('of a release that the machine fell back from', () => {
+    const inVain = (story: Story) => story.instance('m0', { status: 'Error' }).wait(5).grant('m0', '2.0.0')
+    const grantedAgain = () => {
+      const story = waiting().reboot('m0').boot('m0', 'b', '2.0.0').boot('m0', 'a', FACTORY_VERSION)
+      story.tell('m0', { kind: 'update.rolled-back', machine: 'm0', version: '2.0.0' })
+      return inVain(story)
+    }
+
+    test('is violated by the second grant, since the first may have been on its way', () => {
+      expect(about(grantedAgain().judged(), 'granted-once')).toEqual({ kind: 'holds', judged: 2 })
+      expect(about(inVain(grantedAgain()).judged(), 'granted-once')).toMatchObject({
+        violation: {
+          says: 'm0 was granted 2.0.0 for the second time at 00:00.0 since it fell back from that at 00:00.0.',
+        },
+      })
+    })
+
+    test('holds for a new machine of its name', () => {
+      const story = grantedAgain()
+      story.say('world', { kind: 'machine.on', machine: 'm0', disk: 'new' })
+      expect(about(inVain(story).judged(), 'granted-once')).toEqual({ kind: 'holds', judged: 3 })
+    })
+  })
+
   test('holds for a newer release, and for one that is given again under the old grant', () => {
     const newer = waiting().publish('3.0.0').grant('m0', '3.0.0')
     expect(about(newer.judged(), 'granted-once')).toEqual({ kind: 'holds', judged: 2 })
