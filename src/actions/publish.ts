@@ -28,7 +28,7 @@ export const publishAction: Action<Publish> = {
         .enum(BEHAVIOURS)
         .optional()
         .describe(
-          'How it does on a machine; of the last six, what is served is not what was declared, or not signed. Absent: boots',
+          'How it does on a machine. From `corrupt` on it is never installed: what is served is not what was declared, not signed, not there, or cannot be unpacked. Absent: boots',
         ),
     })
     .describe('Publishes a release'),
@@ -65,7 +65,7 @@ const toAlpha: fc.Arbitrary<string> = fc.oneof(
 /** Mostly well. */
 export const drawnBehaviour: fc.Arbitrary<Behaviour> = fc.oneof(
   ...BEHAVIOURS.map((behaviour) => ({
-    weight: behaviour === 'boots' ? 12 : UNTRUSTED.includes(behaviour) ? 1 : 2,
+    weight: behaviour === 'boots' ? 14 : UNTRUSTED.includes(behaviour) ? 1 : 2,
     arbitrary: fc.constant(behaviour),
   })),
 )
@@ -81,6 +81,8 @@ const WORDS: Readonly<Record<Exclude<Behaviour, 'boots'>, string>> = {
   'wrong-hash': 'with a wrong SHA-256',
   'bad-signature': 'with a bad signature',
   unsigned: 'without a signature',
+  missing: 'whose file was never uploaded',
+  'no-archive': 'which cannot be unpacked',
 }
 
 /** Nearly all of these get as far as a boot. */

@@ -21,13 +21,14 @@ export type Probe = 'answers' | 'silent' | 'down'
 /**
  * What a release does. It boots and is well; it never boots; it boots from the second try on; it boots and is not healthy;
  * or what is served for it is not what was declared: other bytes, too few, a size that is wrong, a SHA-256 or a signature that
- * is; or there is no signature.
+ * is; or there is no signature. Or it cannot be installed: the server does not have its file, or that is no archive.
  */
 export const BEHAVIOURS = [
   ...(['boots', 'never-boots', 'boots-second-try', 'unhealthy', 'hangs'] as const),
   ...(['corrupt', 'truncated', 'wrong-size', 'wrong-hash', 'bad-signature', 'unsigned'] as const),
+  ...(['missing', 'no-archive'] as const),
 ] as const
-/** With these, what is served is what was declared. */
+/** With these, what is served is what was declared, and can be installed. */
 export const SOUND: readonly Behaviour[] = BEHAVIOURS.slice(0, 5)
 /** With these, nothing shows that the payload comes from whoever is trusted to build releases. */
 export const UNTRUSTED: readonly Behaviour[] = ['bad-signature', 'unsigned']

@@ -71,6 +71,11 @@ export class Payloads {
       case 'unsigned':
         serve({})
         return { version, size, sha256 }
+      case 'missing':
+        return declared
+      case 'no-archive':
+        serve({ archive: false })
+        return declared
     }
   }
 

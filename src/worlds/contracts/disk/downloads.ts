@@ -37,9 +37,8 @@ export function downloadPromises(bench: () => DiskBench): void {
   })
 
   promise('a payload that the server does not have is its HTTP status', bench, async (machine, server) => {
-    const release = await server.publish('2.0.0', 'boots')
-    const url = release.url.replace('2.0.0', '7.7.7')
-    expect(await fetched(machine, { ...release, url })).toEqual({ received: 0, code: 2404 })
+    const release = await server.publish('7.7.7', 'missing')
+    expect(await fetched(machine, release)).toEqual({ received: 0, code: 2404 })
     expect(await measured(machine, release)).toBe(undefined)
   })
 

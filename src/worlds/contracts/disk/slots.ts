@@ -30,6 +30,9 @@ export function slotPromises(bench: () => DiskBench): void {
     const truncated = await server.publish('2.1.0', 'truncated')
     await fetched(machine, truncated)
     expect(await unpack(machine, truncated, 'b')).toMatchObject({ kind: 'fail' })
+    const unreadable = await server.publish('2.2.0', 'no-archive')
+    expect(await fetched(machine, unreadable)).toEqual({ received: unreadable.size, code: 0 })
+    expect(await unpack(machine, unreadable, 'b')).toMatchObject({ kind: 'fail' })
     expect([await read(machine, 'a'), await read(machine, 'b')]).toEqual([AS_DELIVERED, undefined])
   })
 

@@ -41,26 +41,33 @@ describe('the archive of a release', () => {
 })
 
 describe('the releases of a run', () => {
-  test.each(BEHAVIOURS)('%s: what is declared and what is served agree, or not, as it is named', async (behaviour) => {
-    const releases = new Releases(undefined)
-    const { declared, served } = await releases.build('2.0.0', behaviour)
-    await using folder = await temporary()
-    const measured = await measureBytes(folder.path, served, declared.signature, releases.publicKey)
-    const wrong = [
-      ...(measured.size < declared.size ? ['short'] : []),
-      ...(measured.sha256 === declared.sha256 ? [] : ['hash']),
-      ...(measured.signature === 'valid' ? [] : ['signature']),
-    ]
-    const expected: Partial<Record<typeof behaviour, readonly string[]>> = {
-      corrupt: ['hash', 'signature'],
-      truncated: ['short', 'hash', 'signature'],
-      'wrong-size': ['short'],
-      'wrong-hash': ['hash'],
-      'bad-signature': ['signature'],
-      unsigned: ['signature'],
-    }
-    expect(wrong).toEqual(expected[behaviour] ?? [])
-    expect((await releases.build('2.0.0', behaviour)).declared).toEqual(declared)
-    expect(createHash('sha256').update(served).digest('base64')).toBe(measured.sha256)
+  test('of one that is missing nothing is served', async () => {
+    expect((await new Releases(undefined).build('2.0.0', 'missing')).served).toBeUndefined()
   })
+
+  test.each(BEHAVIOURS.filter((each) => each !== 'missing'))(
+    '%s: what is declared and what is served agree, or not, as it is named',
+    async (behaviour) => {
+      const releases = new Releases(undefined)
+      const { declared, served } = await releases.build('2.0.0', behaviour)
+      await using folder = await temporary()
+      const measured = await measureBytes(folder.path, served, declared.signature, releases.publicKey)
+      const wrong = [
+        ...(measured.size < declared.size ? ['short'] : []),
+        ...(measured.sha256 === declared.sha256 ? [] : ['hash']),
+        ...(measured.signature === 'valid' ? [] : ['signature']),
+      ]
+      const expected: Partial<Record<typeof behaviour, readonly string[]>> = {
+        corrupt: ['hash', 'signature'],
+        truncated: ['short', 'hash', 'signature'],
+        'wrong-size': ['short'],
+        'wrong-hash': ['hash'],
+        'bad-signature': ['signature'],
+        unsigned: ['signature'],
+      }
+      expect(wrong).toEqual(expected[behaviour] ?? [])
+      expect((await releases.build('2.0.0', behaviour)).declared).toEqual(declared)
+      expect(createHash('sha256').update(served).digest('base64')).toBe(measured.sha256)
+    },
+  )
 })

@@ -8,7 +8,8 @@ import { releaseArchive } from './archive.ts'
 
 export interface BuiltRelease {
   readonly declared: DeclaredRelease
-  readonly served: Buffer
+  /** Undefined: the server is given no file. */
+  readonly served: Buffer | undefined
 }
 
 const OTHER_HASH = createHash('sha256').update('another release').digest('base64')
@@ -30,7 +31,8 @@ export class Releases {
   }
 
   async build(version: string, behaviour: Behaviour): Promise<BuiltRelease> {
-    const archive = await releaseArchive(version, behaviour, this.#platform)
+    const packed = await releaseArchive(version, behaviour, this.#platform)
+    const archive = behaviour === 'no-archive' ? packed.reverse() : packed
     const digest = createHash('sha256').update(archive).digest()
     const declared = {
       version,
@@ -46,7 +48,7 @@ export class Releases {
   }
 }
 
-function servedFor(behaviour: Behaviour, archive: Buffer): Buffer {
+function servedFor(behaviour: Behaviour, archive: Buffer): Buffer | undefined {
   switch (behaviour) {
     case 'corrupt': {
       const altered = Buffer.from(archive)
@@ -56,6 +58,8 @@ function servedFor(behaviour: Behaviour, archive: Buffer): Buffer {
     }
     case 'truncated':
       return archive.subarray(0, Math.floor((archive.length * 3) / 4))
+    case 'missing':
+      return undefined
     default:
       return archive
   }

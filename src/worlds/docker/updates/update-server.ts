@@ -65,7 +65,7 @@ export class UpdateServerHandle {
   /** Serves the release in place of an earlier one of the same version. */
   async build(version: string, behaviour: Behaviour): Promise<DeclaredRelease> {
     const { declared, served } = await this.#options.releases.build(version, behaviour)
-    await this.#put(`payloads/${encodeURIComponent(packageName({ version }))}`, served)
+    if (served) await this.#put(`payloads/${encodeURIComponent(packageName({ version }))}`, served)
     return declared
   }
 
