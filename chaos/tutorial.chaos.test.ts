@@ -23,7 +23,9 @@ const tutorial = readTutorial(readFileSync(join(ROOT, 'docs', 'TUTORIAL.md'), 'u
 const APPS = [1, 2, 3, 4].map((n) => `my-app@${n}.service`)
 
 const A_COMMAND_MS = 60_000
-const ALL_OF_IT_MS = 240_000
+/** Machines pull the app's image of 300 MB meanwhile: 20 s on two idle cores, and more than a minute beside other trials. */
+const A_WAIT_MS = 300_000
+const ALL_OF_IT_MS = 600_000
 const LOOK_AGAIN_MS = 200
 
 const runs = mkdtempSync(join(tmpdir(), 'seatrial-tutorial-'))
@@ -78,7 +80,7 @@ async function run(command: string): Promise<string> {
 
 /** Until nothing is missing any more. @throws Error with what is, when that takes too long */
 async function until(missing: () => Promise<string | undefined> | string | undefined, shown: () => string) {
-  const giveUpAt = performance.now() + A_COMMAND_MS
+  const giveUpAt = performance.now() + A_WAIT_MS
   for (;;) {
     const line = await missing()
     if (line === undefined) return
