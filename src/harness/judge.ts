@@ -13,10 +13,10 @@ import { putToTheTest } from '../invariants/put-to-the-test.ts'
 import { shutWindows } from '../invariants/locks/shut-windows.ts'
 import { readByJudge } from '../invariants/rules/requirements.ts'
 import type { InvariantVerdict, Judgement } from '../invariants/verdict.ts'
-import { type BroughtFile, type Expected, type View, viewOf } from '../invariants/history/view.ts'
+import { type BroughtFile, type Expected, type View, viewOf, type WantedState } from '../invariants/history/view.ts'
 import { stillOpen, waitsOf } from '../invariants/waits.ts'
 import type { Setting } from '../machine/setting.ts'
-import type { Schedule } from '../schedule/schedule.ts'
+import type { Schedule, Step } from '../schedule/schedule.ts'
 import { type Behaviour, SOUND, UNTRUSTED } from '../worlds/world.ts'
 import { askedOfReleases } from './asked-of-releases.ts'
 import { givenConfs } from './given-confs.ts'
@@ -63,6 +63,10 @@ function expectedOf({ steps, expect }: Schedule): Expected {
   const asked = steps.flatMap((step, index) =>
     'unit' in step && 'machine' in step ? [[index + 1, step.machine] as const] : [],
   )
+  const states = steps.flatMap((step, index) => {
+    const state = WANTED[step.do]
+    return state && 'unit' in step ? [[index + 1, { unit: step.unit, state }] as const] : []
+  })
   const files = steps.flatMap((step, index) =>
     'unit' in step && 'file' in step && step.file !== undefined
       ? [[index + 1, broughtFile(step.unit, step.file)] as const]
@@ -78,10 +82,21 @@ function expectedOf({ steps, expect }: Schedule): Expected {
     sound: publishedOnly(SOUND, steps),
     untrusted: publishedOnly(UNTRUSTED, steps),
     asked: new Map(asked),
+    states: new Map(states),
     files: new Map(files),
     releases: new Map(releases),
     configures: givenConfs(steps),
   }
+}
+
+/** What fleetctl's verbs mean. */
+const WANTED: Partial<Record<Step['do'], WantedState['state']>> = {
+  'submit-unit': 'inactive',
+  'load-unit': 'loaded',
+  'start-unit': 'launched',
+  'stop-unit': 'loaded',
+  'unload-unit': 'inactive',
+  'destroy-unit': 'destroyed',
 }
 
 const broughtFile = (unit: string, file: string): BroughtFile => ({

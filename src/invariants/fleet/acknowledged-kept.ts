@@ -6,7 +6,8 @@ import { type Counted, held, type Invariant, violated } from '../invariant.ts'
 import { eventsOf } from '../history/kinds.ts'
 import { memoised } from '../history/memo.ts'
 import { clock } from '../history/clock.ts'
-import { registryOf } from './registry-history.ts'
+import type { View } from '../history/view.ts'
+import { registryOf, versionsDuring } from './registry-history.ts'
 import type { JobWrite } from './versioned-registry.ts'
 
 interface Request {
@@ -55,7 +56,9 @@ export const acknowledgedKept: Invariant = {
       }
       before = snapshot.jobs
     }
-    return lost(byRevision.values()) ?? held(requests.filter(({ acknowledged }) => acknowledged).length)
+    return (
+      lost(byRevision.values()) ?? neverSo(view) ?? held(requests.filter(({ acknowledged }) => acknowledged).length)
+    )
   },
 }
 
@@ -96,3 +99,23 @@ function lost(requests: Iterable<Request>): Counted | undefined {
   }
   return undefined
 }
+
+/**
+ * The requests above are those that the platform tells of. An operator who was told that all is well is owed the change, even if
+ * none was made of it: between asking and the answer the unit must have been as asked. The history may tell of it a call later.
+ */
+function neverSo(view: View): Counted | undefined {
+  const applied = new Map(eventsOf(view, 'step.applied').map((event) => [event.step, event]))
+  for (const { step, outcome, does, at, id } of eventsOf(view, 'operator.answered')) {
+    const [wanted, asked] = [view.expected.states.get(step), applied.get(step)]
+    if (outcome !== 'ok' || wanted === undefined || asked === undefined) continue
+    const { unit, state } = wanted
+    const during = versionsDuring(view, asked.at - CLOCK_SLACK_MS, at + view.tuning.callTimeoutMs)
+    if (during.findLast(({ snapshot }) => stateOf(snapshot.jobs.get(unit)) === state)) continue
+    const says = `Step ${step} (${does}) was answered as done at ${clock(at)}, and the registry never had ${unit} as ${state} meanwhile.`
+    return violated({ says, at, events: [asked.id, id] })
+  }
+  return undefined
+}
+
+const stateOf = (job: Job | undefined) => (job === undefined ? 'destroyed' : job.targetState)

@@ -173,6 +173,33 @@ describe('acknowledged-kept', () => {
     ['a change that is made before it is asked for', early(), /^db\.service was gone at/],
   ])('is violated by %s', (_, story, sentence) => breaks(story, 'acknowledged-kept', sentence))
 
+  /** Its first step is told that all is well, after the platform has done this. */
+  function answered(verb: string, done: (story: FleetStory) => unknown): FleetStory {
+    const story = running().wait(1_000)
+    const step = { when: { at: 0 }, do: verb, machine: 'm0', unit: DB }
+    story.setting = { ...story.setting, steps: [step] } as typeof story.setting
+    story.say('conductor', { kind: 'step.applied', step: 1, does: verb })
+    done(story)
+    story.say('conductor', { kind: 'operator.answered', step: 1, does: verb, outcome: 'ok', detail: '204' })
+    return story
+  }
+
+  test.each([
+    ['stop-unit', 'loaded', (story: FleetStory) => story.set(DB, 'loaded')],
+    ['unload-unit', 'inactive', (story: FleetStory) => story.set(DB, 'inactive').set(DB, 'launched')],
+    ['destroy-unit', 'destroyed', (story: FleetStory) => story.destroy(DB)],
+  ])('is violated by an API that says yes to %s and does nothing', (verb, state, done) => {
+    const sentence = new RegExp(
+      `^Step 1 .* was answered as done at 00:01\\.\\d, .* never had db\\.service as ${state} meanwhile\\.$`,
+    )
+    breaks(
+      answered(verb, () => undefined),
+      'acknowledged-kept',
+      sentence,
+    )
+    holds(answered(verb, done))
+  })
+
   function stateWritten(asked: string, written: string): FleetStory {
     const story = running()
     story.tell('m0', { kind: 'unit.asked', request: 9, change: 'set', unit: DB, hash: null, targetState: asked })

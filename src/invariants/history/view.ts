@@ -4,7 +4,7 @@
 // The store's events are ordered among each other by revision, and a machine's by its own sequence; between sources time
 // alone orders, and only as well as the recorder's clocks do. So what hangs on the store's order is judged by revision.
 
-import type { Unit } from '../../fleet/unit.ts'
+import type { TargetState, Unit } from '../../fleet/unit.ts'
 import type { Event, EventOf, MachineId, Phase } from '../../history/event.ts'
 import { decode, FRESH, groupOfKey, ROOT, type Semaphore, SemaphoreCorrupt } from '../../locksmith/semaphore.ts'
 import type { Setting } from '../../machine/setting.ts'
@@ -67,6 +67,11 @@ export interface BroughtFile {
   readonly read: () => Unit | undefined
 }
 
+export interface WantedState {
+  readonly unit: string
+  readonly state: TargetState | 'destroyed'
+}
+
 /** What whoever wrote the schedule said of its units and releases. */
 export interface Expected {
   /** The unit that a step is to start, by the step's number. */
@@ -79,6 +84,8 @@ export interface Expected {
   readonly untrusted: ReadonlySet<string>
   /** The machine that is asked for a change of a unit, by the step's number. */
   readonly asked: ReadonlyMap<number, MachineId>
+  /** What a step asks a unit to become, by the step's number. */
+  readonly states: ReadonlyMap<number, WantedState>
   /** The units whose files operators bring, by the step's number. */
   readonly files: ReadonlyMap<number, BroughtFile>
   /** What operators ask of the update server, by the step's number. */
@@ -93,6 +100,7 @@ const NOTHING_EXPECTED: Expected = {
   sound: new Set(),
   untrusted: new Set(),
   asked: new Map(),
+  states: new Map(),
   files: new Map(),
   releases: new Map(),
   configures: undefined,
