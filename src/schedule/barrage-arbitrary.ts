@@ -10,7 +10,7 @@ import { duration } from '../faults/duration.ts'
 import { faults } from '../faults/index.ts'
 import { lostCalls } from '../faults/lose-answer.ts'
 import type { Setting } from '../machine/setting.ts'
-import { fleetOf, membersOf } from '../machine/topology.ts'
+import { fleetOf, hasFleet, membersOf } from '../machine/topology.ts'
 import { movedTo } from './kinds.ts'
 import { delayed } from './releases-arbitrary.ts'
 import type { Operation, Step, TriggerEvent } from './schedule.ts'
@@ -22,8 +22,10 @@ const MOST_MACHINES = 4
 
 /** Undefined: no program of this cluster does anything that could be interrupted. */
 export function barrageArbitrary(setting: Setting, units: Units): fc.Arbitrary<readonly Step[]> | undefined {
+  // The lock is tried at less cost where there is nothing else, but only with units does it take time to go down and to come back.
+  const lockWeight = hasFleet(setting.topology) ? 3 : 1
   const ways = waysIn(setting.topology).map((way) => ({
-    weight: way.daemon === 'lock daemon' ? 1 : 12, // the lock is tried at less cost where there is nothing else
+    weight: way.daemon === 'lock daemon' ? lockWeight : 12,
     arbitrary: onSomeMachines(way),
   }))
   if (ways.length === 0) return undefined
@@ -97,7 +99,10 @@ function lossyLinks(setting: Setting, { machines, calls }: Way): fc.Arbitrary<re
   )
 }
 
-/** One kind of trouble: mostly what stops the program in its tracks, else any fault. `hits` moves it to its machine. */
+/** systemd starts a program again so soon, unless its unit says otherwise. */
+const RESTART_MS = 100
+
+/** One kind of trouble: mostly what stops the program or what it calls, else any fault. `hits` moves it to its machine. */
 function troubles(
   setting: Setting,
   { daemon, calls, machines: [machine = ''] }: Way,
@@ -105,10 +110,17 @@ function troubles(
   const { topology, tuning } = setting
   const brief = fc.integer({ min: 1, max: Math.ceil(tuning.callTimeoutMs / 2) })
   const lengths = fc.oneof(brief, duration(tuning))
+  /** Empty where the cluster can have none of them. */
+  const oneOf = (...kinds: readonly (keyof typeof faults)[]): readonly fc.Arbitrary<Operation>[] => {
+    const possible = kinds.flatMap((kind): fc.Arbitrary<Operation> | [] => faults[kind].arbitrary(setting) ?? [])
+    return possible.length === 0 ? [] : [fc.oneof(...possible)]
+  }
   const stopping: fc.Arbitrary<Operation>[] = [
     brief.map((forMs) => ({ do: 'power-cut', machine, forMs })),
     lengths.map((forMs) => ({ do: 'power-cut', machine, forMs })),
-    brief.map((forMs) => ({ do: 'crash-daemon', machine, daemon, forMs })),
+    fc
+      .oneof(brief, fc.integer({ min: 1, max: RESTART_MS }))
+      .map((forMs) => ({ do: 'crash-daemon', machine, daemon, forMs })),
     lengths.map((forMs) => ({ do: 'crash-daemon', machine, daemon, forMs })),
     duration(tuning).map((forMs) => ({ do: 'hang', machine, forMs })),
     fc
@@ -118,14 +130,12 @@ function troubles(
   if (calls.includes('writes') && membersOf(topology).length > 0) {
     const cuts = fc.record({ direction: fc.constantFrom('both', 'answers'), forMs: duration(tuning) })
     stopping.push(cuts.map((cut) => ({ do: 'cut', machine, ...cut })))
-    const slow = (['slow-link', 'slow-peers'] as const).flatMap(
-      (kind): fc.Arbitrary<Operation> | [] => faults[kind].arbitrary(setting) ?? [],
-    )
-    if (slow.length > 0) stopping.push(fc.oneof(...slow))
+    stopping.push(...oneOf('slow-link', 'slow-peers'), ...oneOf('stall-fsync', 'defragment', 'isolate-member'))
   }
+  if (calls.includes('disk')) stopping.push(...oneOf('fill-disk'), ...oneOf('replace-machine'))
   if (calls.includes('requests')) {
-    const server = faults[daemon === 'update engine' ? 'impair-updates' : 'impair-fleetlock'].arbitrary(setting)
-    if (server) stopping.push(server, server)
+    const server = oneOf(daemon === 'update engine' ? 'impair-updates' : 'impair-fleetlock')
+    stopping.push(...server, ...server)
   }
   const others = Object.values(faults).flatMap((fault): fc.Arbitrary<Operation> | [] =>
     fault.do === 'power-cut' ? [] : (fault.arbitrary(setting) ?? []),
@@ -136,28 +146,34 @@ function troubles(
   )
 }
 
-/** Trouble just after each of the instants, mostly the first time that it comes. Now and then an operator acts meanwhile. */
+/**
+ * Trouble just after each of the instants, mostly the first time that it comes. Now and then an operator acts meanwhile, once or twice.
+ * That a boot is good is the one step whose time is known, so trouble may also begin just before it.
+ */
 function hits(
-  { topology, tuning: { callTimeoutMs } }: Setting,
+  { topology, tuning: { callTimeoutMs, goodAfterMs } }: Setting,
   instants: readonly Instant[],
   trouble: fc.Arbitrary<Operation>,
   operations: readonly fc.Arbitrary<Operation>[],
 ): fc.Arbitrary<readonly Step[]> {
   const soon = fc.oneof(...[10, 10, 10, 50, callTimeoutMs].map((max) => fc.nat({ max })))
-  const none = fc.constant(undefined)
-  const hit = fc.record({
-    nth: fc.constantFrom(1, 1, 1, 1, 2, 2, 3),
-    plusMs: soon,
-    fault: trouble,
-    meanwhile: operations.length === 0 ? none : fc.oneof(none, none, none, fc.oneof(...operations)),
-    laterMs: soon,
-  })
+  const nearlyGood = soon.map((ms) => Math.max(0, goodAfterMs - ms))
+  const none = fc.constant([])
+  const acts =
+    operations.length === 0 ? none : fc.array(fc.tuple(soon, fc.oneof(...operations)), { minLength: 1, maxLength: 2 })
   const each = instants.map((instant) =>
-    hit.map(({ nth, plusMs, fault, meanwhile, laterMs }): readonly Step[] => {
-      const when = { ...instant, ...(nth > 1 && { nth }), plusMs }
-      const aimed = movedTo({ when, ...fault }, instant.machine, topology)
-      return meanwhile ? [aimed, { when: delayed(when, laterMs), ...meanwhile }] : [aimed]
-    }),
+    fc
+      .record({
+        nth: fc.constantFrom(1, 1, 1, 1, 2, 2, 3),
+        plusMs: instant.on === 'boot.started' ? fc.oneof(soon, nearlyGood) : soon,
+        fault: trouble,
+        meanwhile: fc.oneof(none, none, none, acts),
+      })
+      .map(({ nth, plusMs, fault, meanwhile }): readonly Step[] => {
+        const when = { ...instant, ...(nth > 1 && { nth }), plusMs }
+        const acted = meanwhile.map(([laterMs, act]) => ({ when: delayed(when, laterMs), ...act }))
+        return [movedTo({ when, ...fault }, instant.machine, topology), ...acted]
+      }),
   )
   return fc.tuple(...each).map((steps) => steps.flat())
 }

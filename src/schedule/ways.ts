@@ -63,7 +63,7 @@ export function waysIn(topology: Topology): readonly Way[] {
       daemon: 'fleet',
       machines: fleetOf(topology),
       steps: FLEET_TRIGGERS,
-      detours: ['unit.displaced', 'unit.down', 'fleet.fenced'],
+      detours: ['unit.displaced', 'unit.down', 'fleet.fenced', 'reboot.started'],
       calls: ['writes', 'writes', 'reads'],
     },
     {
