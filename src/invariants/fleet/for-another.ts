@@ -2,12 +2,10 @@
 
 import { tiesOf } from '../../fleet/placement/ties.ts'
 import type { Unit } from '../../fleet/unit.ts'
-import type { EventOf } from '../../history/event.ts'
 import type { View } from '../history/view.ts'
 import { timelinesOf } from './by-subject.ts'
 import { unitOf } from './registry-history.ts'
-
-type Shown = EventOf<'unit.state'>
+import type { Stop } from './stops.ts'
 
 const statesOn = timelinesOf('unit.state', ({ machine }) => machine)
 
@@ -15,7 +13,7 @@ const statesOn = timelinesOf('unit.state', ({ machine }) => machine)
  * Whether systemd stopped it because another unit on the machine went down, or because one came up that cannot run beside it.
  * The one that is ordered later stops first, so the other may follow.
  */
-export function isStoppedForAnother(view: View, { unit: name, machine, hash, at }: Shown): boolean {
+export function isStoppedForAnother(view: View, { unit: name, machine, hash, at }: Stop): boolean {
   const unit = unitOf(view, name, hash)
   if (unit === undefined) return false
   const lagMs = view.tuning.callTimeoutMs

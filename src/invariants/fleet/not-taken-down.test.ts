@@ -36,12 +36,33 @@ describe('not-taken-down', () => {
     ['has lost its claim', running().expire('m0', DB)],
     ['may have lost its claim', fenced(running())],
     ['runs without its claim', new FleetStory().create(DB).place(DB, 'm0').load(DB, 'm0').starts(DB, 'm0')],
-    ['does not run', running().down(DB, 'm0').wait(50)],
+    ['does not run', running().down(DB, 'm0', 'exited with 1').wait(50)],
     ['has been killed, by a fence that is yet to say so', running().down(DB, 'm0', 'killed by SIGKILL')],
     ['has ended by itself', running().down(DB, 'm0', 'exited with 0')],
   ])('says nothing where the unit %s', (_, story) =>
     expect(violatedBy(stopping(story).judged())).not.toContain('not-taken-down'),
   )
+
+  describe('where the machine tells of no stop', () => {
+    const started = (text: string) => new FleetStory().create(DB, text).run(DB, 'm0')
+
+    test('is violated by the SIGTERM that the world saw', () =>
+      breaks(running().down(DB, 'm0'), 'not-taken-down', says))
+
+    test.each<[string, FleetStory]>([
+      ['the unit was not to run', running().set(DB, 'loaded')],
+      ['systemd may have a reason', started('[Service]\nExecStart=/usr/bin/app\nWatchdogSec=1\n')],
+      ['another unit shuts it out', running().create('b.service', `[Unit]\nConflicts=${DB}\n${service()}`)],
+    ])('says nothing of a SIGTERM if %s', (_, story) =>
+      expect(violatedBy(story.down(DB, 'm0').judged())).not.toContain('not-taken-down'),
+    )
+
+    test('nor if the machine is off later, however long after', () => {
+      const story = running().down(DB, 'm0').wait(600_000)
+      story.say('world', { kind: 'machine.off', machine: 'm0', why: 'power-cut' })
+      expect(violatedBy(story.judged())).not.toContain('not-taken-down')
+    })
+  })
 
   /** The machine starts it by what it knew, and has yet to hear that it was stopped and started in between. */
   function early(): FleetStory {

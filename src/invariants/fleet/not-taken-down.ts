@@ -2,17 +2,15 @@ import { desiredOn } from '../../fleet/placement/desired.ts'
 import { onCall } from '../../fleet/placement/ties.ts'
 import type { Snapshot } from '../../fleet/snapshot.ts'
 import type { Unit } from '../../fleet/unit.ts'
-import type { EventOf } from '../../history/event.ts'
 import { claimsOn, fencedOf, joinedOf, placeOf } from './by-subject.ts'
-import { type Copy, copiesOn } from './copies.ts'
 import { isStoppedForAnother } from './for-another.ts'
 import { goesDown } from './going-down.ts'
 import { CLOCK_SLACK_MS, heardBy } from '../history/clock-slack.ts'
 import { held, type Invariant, violated } from '../invariant.ts'
-import { eventsOf } from '../history/kinds.ts'
 import { clock } from '../history/clock.ts'
 import { behindMs, unitOf, versionsDuring, versionsSince } from './registry-history.ts'
 import type { RegistryVersions } from './registry-version.ts'
+import { type Stop, stopsIn } from './stops.ts'
 import type { View } from '../history/view.ts'
 
 /**
@@ -29,43 +27,23 @@ export const notTakenDown: Invariant = {
   cases: 'stop',
   judge(view) {
     let judged = 0
-    for (const stop of eventsOf(view, 'unit.state')) {
-      if (!STOPS.has(stop.sub)) continue
-      const copy = copyOf(view, stop)
+    for (const stop of stopsIn(view)) {
       const unit = unitOf(view, stop.unit, stop.hash)
-      if (copy === undefined || unit === undefined || endedFirst(copy, stop) || goesDown(view, stop)) continue
+      if (unit === undefined || goesDown(view, stop)) continue
       if (!unit.requirements.global && !holdsClaim(view, stop)) continue
       judged++
-      const known = versionsBetween(view, joinedAt(view, copy, stop), stop.at)
-      if (!isWantedThroughout(known, stop) && !isOnCallThroughout(view, copy, stop)) continue
+      const known = versionsBetween(view, joinedAt(view, stop), stop.at)
+      if (!isWantedThroughout(known, stop) && !isOnCallThroughout(view, stop)) continue
       if (hasLimit(unit) || isStoppedForAnother(view, stop)) continue
       const says = `${stop.machine} stopped ${stop.unit} at ${clock(stop.at)}, though it was to run there.`
-      return violated({ says, at: stop.at, events: [copy.up.id, stop.id] })
+      return violated({ says, at: stop.at, events: [stop.up.id, stop.id] })
     }
     return held(judged)
   },
 }
 
-/** What systemd shows while it stops a unit. */
-const STOPS: ReadonlySet<string> = new Set(['stop', 'stop-sigterm'])
-
-type Shown = EventOf<'unit.state'>
-
-/** The process that is to be stopped. */
-function copyOf(view: View, { unit, machine, at }: Shown): Copy | undefined {
-  const [last] = copiesOn(view, unit, machine).around(at, at - CLOCK_SLACK_MS)
-  return last
-}
-
-/**
- * Whether nobody stopped it: systemd goes through the same states, and runs its ExecStop=, once the process has ended by itself
- * or was killed, as the fence does. One that is asked to end does so later, or in the same millisecond by SIGTERM.
- */
-const endedFirst = ({ end }: Copy, { at }: Shown): boolean =>
-  end?.kind === 'unit.down' && end.at <= at && end.how !== 'killed by SIGTERM'
-
 /** Whether the machine still holds the claim that it got last, and has not been fenced since. */
-function holdsClaim(view: View, stop: Shown): boolean {
+function holdsClaim(view: View, stop: Stop): boolean {
   const { unit, machine, at } = stop
   const claim = claimsOn(view, placeOf(stop)).lastUntil(at)
   if (claim === undefined || fencedOf(view, machine).hasBetween(claim.at, at)) return false
@@ -75,8 +53,7 @@ function holdsClaim(view: View, stop: Shown): boolean {
 }
 
 /** When the machine's fleet joined last before this process came up. */
-const joinedAt = (view: View, { up }: Copy, { machine }: Shown): number =>
-  joinedOf(view, machine).lastUntil(up.at)?.at ?? 0
+const joinedAt = (view: View, { up, machine }: Stop): number => joinedOf(view, machine).lastUntil(up.at)?.at ?? 0
 
 /** What was in force when the machine joined, and what has been said since. */
 const versionsBetween = (view: View, from: number, until: number): RegistryVersions =>
@@ -86,7 +63,7 @@ const versionsBetween = (view: View, from: number, until: number): RegistryVersi
  * Whether the unit was to run there at some time, and ever since. Read from the end: the reason for a stop is mostly recent,
  * and the machine may have been up for long.
  */
-function isWantedThroughout(known: RegistryVersions, stop: Shown): boolean {
+function isWantedThroughout(known: RegistryVersions, stop: Stop): boolean {
   let isWanted = false
   let isUnwantedLater = false
   let later: Pick<Snapshot, 'jobs' | 'machines'> | undefined
@@ -107,7 +84,7 @@ function isWantedThroughout(known: RegistryVersions, stop: Shown): boolean {
  * Whether it was only to be loaded for as long as it ran, and a unit that was to run may have had it started. A machine that
  * was behind may have started it by what had been said before, and then has to stop it.
  */
-function isOnCallThroughout(view: View, { up }: Copy, { unit, machine, hash, at }: Shown): boolean {
+function isOnCallThroughout(view: View, { up, unit, machine, hash, at }: Stop): boolean {
   let isOnCall = false
   for (const { snapshot } of versionsBetween(view, up.at, at)) {
     const job = snapshot.jobs.get(unit)
@@ -123,7 +100,7 @@ function isOnCallThroughout(view: View, { up }: Copy, { unit, machine, hash, at 
 const hasLimit = ({ options }: Unit): boolean => options.some(({ name }) => name === 'RuntimeMaxSec')
 
 /** Absent: the machine is not in the registry, and so nothing there is about it. */
-function wantedOn(snapshot: Snapshot, { unit, machine, hash }: Shown): 'yes' | 'no' | 'absent' {
+function wantedOn(snapshot: Snapshot, { unit, machine, hash }: Stop): 'yes' | 'no' | 'absent' {
   if (!snapshot.machines.has(machine)) return 'absent'
   const job = snapshot.jobs.get(unit)
   if (job?.targetState !== 'launched' || job.unit?.hash !== hash) return 'no'

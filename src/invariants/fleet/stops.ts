@@ -1,0 +1,63 @@
+// When a machine stopped a unit that was running: by its own word, and by what the world saw where it said nothing.
+
+import { tiesOf } from '../../fleet/placement/ties.ts'
+import type { Unit } from '../../fleet/unit.ts'
+import type { EventOf, MachineId } from '../../history/event.ts'
+import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
+import { eventsOf } from '../history/kinds.ts'
+import type { View } from '../history/view.ts'
+import { offOf } from './by-subject.ts'
+import { copiesOf, copiesOn, type Copy } from './copies.ts'
+import { everyUnitOf, fleetIdOf, unitOf } from './registry-history.ts'
+
+export interface Stop {
+  readonly unit: string
+  readonly hash: string
+  /** Its id in the registry. */
+  readonly machine: MachineId
+  /** Of the process that is stopped. */
+  readonly up: EventOf<'unit.up'>
+  readonly at: number
+  /** The event that shows it. */
+  readonly id: string
+}
+
+export function* stopsIn(view: View): Generator<Stop> {
+  const told = new Set<Copy>()
+  for (const { unit, hash, machine, sub, at, id } of eventsOf(view, 'unit.state')) {
+    if (!STOPS.has(sub)) continue
+    const [copy] = copiesOn(view, unit, machine).around(at, at - CLOCK_SLACK_MS)
+    if (copy === undefined) continue
+    told.add(copy)
+    if (!endedFirst(copy, at)) yield { unit, hash, machine, up: copy.up, at, id }
+  }
+  for (const copy of copiesOf(view)) if (!told.has(copy)) yield* untold(view, copy)
+}
+
+/** What systemd shows while it stops a unit. */
+const STOPS: ReadonlySet<string> = new Set(['stop', 'stop-sigterm'])
+
+const ASKED_TO_END = 'killed by SIGTERM'
+
+/**
+ * Whether nobody stopped it: systemd goes through the same states, and runs its ExecStop=, once the process has ended by itself
+ * or was killed, as the fence does. One that is asked to end does so later, or in the same millisecond by SIGTERM.
+ */
+const endedFirst = ({ end }: Copy, at: number): boolean =>
+  end?.kind === 'unit.down' && end.at <= at && end.how !== ASKED_TO_END
+
+/** A machine that goes down tells of no stop any more, however long that takes. So one that is off later is left out. */
+function* untold(view: View, { unit, machine: host, up, end }: Copy): Generator<Stop> {
+  if (end?.kind !== 'unit.down' || end.how !== ASKED_TO_END) return
+  const [machine, file] = [fleetIdOf(view, host), unitOf(view, unit, up.hash)]
+  if (machine === undefined || file === undefined || offOf(view, machine).hasBetween(end.at, Infinity)) return
+  if (isLeftAlone(view, file)) yield { unit, hash: up.hash, machine, up, at: end.at, id: end.id }
+}
+
+/** What makes systemd stop nothing by itself. */
+const HARMLESS: ReadonlySet<string> = new Set(['Description', 'ExecStart', 'Restart'])
+
+/** Whether systemd stops the unit only when it is told to. */
+const isLeftAlone = (view: View, { name: unit, options }: Unit): boolean =>
+  options.every(({ section, name }) => section.startsWith('X-') || HARMLESS.has(name)) &&
+  !everyUnitOf(view).some((other) => tiesOf(other).rivals.includes(unit))
