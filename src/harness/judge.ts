@@ -16,6 +16,7 @@ import type { InvariantVerdict, Judgement } from '../invariants/verdict.ts'
 import { type BroughtFile, type Expected, type View, viewOf, type WantedState } from '../invariants/history/view.ts'
 import { stillOpen, waitsOf } from '../invariants/waits.ts'
 import type { Setting } from '../machine/setting.ts'
+import { FLEETLOCK_HOST, UPDATES_HOST } from '../machine/topology.ts'
 import type { Schedule, Step } from '../schedule/schedule.ts'
 import { type Behaviour, SOUND, UNTRUSTED } from '../worlds/world.ts'
 import { askedOfReleases } from './asked-of-releases.ts'
@@ -76,6 +77,11 @@ function expectedOf({ steps, expect }: Schedule): Expected {
     const asked = askedOfReleases(step)
     return asked ? [[index + 1, asked] as const] : []
   })
+  const hung = steps.flatMap((step, index) =>
+    'how' in step && step.how === 'hung'
+      ? [[index + 1, step.do === 'impair-fleetlock' ? FLEETLOCK_HOST : UPDATES_HOST] as const]
+      : [],
+  )
   return {
     starts: new Map(starts),
     notRunning: new Set(expect?.notRunning),
@@ -85,6 +91,7 @@ function expectedOf({ steps, expect }: Schedule): Expected {
     states: new Map(states),
     files: new Map(files),
     releases: new Map(releases),
+    hungServers: new Map(hung),
     configures: givenConfs(steps),
   }
 }

@@ -1,4 +1,4 @@
-// A machine that stood still hears late of what happened meanwhile.
+// A machine or a server that stood still hears late of what happened meanwhile.
 
 import type { MachineId } from '../../history/event.ts'
 import { eventsAmong } from './kinds.ts'
@@ -14,9 +14,12 @@ interface Spell {
 /** In the order in which they began. Paired by the history's order: one may begin in the millisecond in which another ends. */
 const spellsOf = memoised((view): readonly Spell[] => {
   const spells: Spell[] = []
-  for (const { kind, machine, at } of eventsAmong(view, 'machine.frozen', 'machine.thawed')) {
+  for (const event of eventsAmong(view, 'machine.frozen', 'machine.thawed', 'step.applied', 'step.mended')) {
+    const { kind, at } = event
+    const machine = 'step' in event ? view.expected.hungServers.get(event.step) : event.machine
+    if (machine === undefined) continue
     const open = spells.findLast((spell) => spell.machine === machine)
-    if (kind === 'machine.frozen') spells.push({ machine, from: at, until: Infinity })
+    if (kind === 'machine.frozen' || kind === 'step.applied') spells.push({ machine, from: at, until: Infinity })
     else if (open) open.until = at
   }
   return spells

@@ -90,6 +90,8 @@ export interface Expected {
   readonly files: ReadonlyMap<number, BroughtFile>
   /** What operators ask of the update server, by the step's number. */
   readonly releases: ReadonlyMap<number, AskedOfReleases>
+  /** The server that a step makes stand still, by the step's number. Of machines the world tells that. */
+  readonly hungServers: ReadonlyMap<number, MachineId>
   /** What operators configure machines with, by the step's number. Undefined: nobody knows. */
   readonly configures: ReadonlyMap<number, GivenConf> | undefined
 }
@@ -103,6 +105,7 @@ const NOTHING_EXPECTED: Expected = {
   states: new Map(),
   files: new Map(),
   releases: new Map(),
+  hungServers: new Map(),
   configures: undefined,
 }
 
