@@ -13,7 +13,12 @@ import { dockerWorld } from '../src/worlds/docker/docker-world.ts'
 const SEED = 815
 
 const source = drawn({ pace: 'quick', topology: cluster({ both: 3 }) }, SEED)
-const schedules = Array.from({ length: 4 }, () => source.next().value as Schedule) // they never run out
+/** Drawn times are for the simulation, where a boot takes no processor. Settling ends as soon as the cluster is at rest. */
+const SETTLE_MS = 90_000
+const schedules = Array.from({ length: 4 }, (): Schedule => {
+  const schedule = source.next().value as Schedule // they never run out
+  return { ...schedule, tuning: { ...schedule.tuning, settleMs: SETTLE_MS } }
+})
 
 describe.each(schedules.map((schedule, index) => ({ schedule, index })))(
   `drawn from seed ${SEED}: $index`,
@@ -23,6 +28,6 @@ describe.each(schedules.map((schedule, index) => ({ schedule, index })))(
       const { judgement } = await runTrial(world, schedule, reference)
       if (judgement.verdict !== 'holds') throw new Error(`${JSON.stringify(judgement)}\n${formatSchedule(schedule)}`)
       expect(violatedBy(judgement)).toEqual([])
-    }, 120_000)
+    }, 240_000)
   },
 )
