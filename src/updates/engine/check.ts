@@ -95,8 +95,8 @@ function* judged(run: EngineRun, offer: Offer): Program<Judgement> {
   }
   const offered = { result: 'update', version } as const
   if (!rules.mayInstall(version, failed)) {
-    // A failure, though it is a policy: it tells the server that the machine will not go on with its grant.
-    const report = { event: failedWith(ERROR_CODE.ignoredPerPolicy, version), kept: true }
+    // The fallback is told again: the server has not heard of it on this track, and would grant the release at every check.
+    const report = { event: failedWith(ERROR_CODE.rollback, version), kept: true }
     return { ...offered, why: 'the machine fell back from it before', report }
   }
   // A server that offers the installed version missed the report that it was installed.

@@ -36,7 +36,7 @@ describe('after the reboot', () => {
       made.run(3000)
       made.boot()
     }
-    expect(new Set(made.told.slice(1))).toEqual(new Set(['3/0/35']))
+    expect(new Set(made.told.slice(1))).toEqual(new Set(['3/0/44']))
     expect([made.of('slot.writing'), made.of('update.rolled-back').length]).toEqual([[], 1])
     expect(made.of('update.checked').at(-1)).toMatchObject({ result: 'update', version: '2.0.0' })
     expect(made.boots.filter(({ version }) => version === '2.0.0')).toHaveLength(1)
