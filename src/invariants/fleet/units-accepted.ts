@@ -7,6 +7,7 @@ import type { View } from '../history/view.ts'
 import { both, each, type Invariant } from '../invariant.ts'
 import { requestFailed } from '../request-failed.ts'
 import { timelinesOf } from './by-subject.ts'
+import { sharesId } from './registry-history.ts'
 
 type Answered = EventOf<'operator.answered'>
 
@@ -58,7 +59,7 @@ function* undisturbed(view: View): Generator<Answered> {
     const [machine, askedAt] = [view.expected.asked.get(answered.step), applied.get(answered.step)]
     if (machine === undefined || askedAt === undefined || answered.at - askedAt >= callTimeoutMs) continue
     const from = askedAt - CALLS * callTimeoutMs
-    const isThere = joinsOf(view, machine).lastBefore(from) !== undefined
+    const isThere = joinsOf(view, machine).lastBefore(from) !== undefined && !sharesId(view, machine) // its twin may have its place
     if (isThere && isCalm(view, from, answered.at)) yield answered
   }
 }

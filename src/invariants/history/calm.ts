@@ -1,4 +1,4 @@
-// When nothing disturbed the cluster: no fault was in force, every machine ran and had processors to run on, and the store had
+// When nothing disturbed the cluster: no fault was in force nor a call that it had held up on its way, every machine ran and had processors to run on, and the store had
 // its members and a leader.
 // What fails then fails by itself, and what takes long then dawdles.
 
@@ -55,7 +55,9 @@ const disturbances = memoised((view): Spans<Disturbance> => {
   }
   for (const event of eventsAmong(view, ...TELLING)) {
     const turn = turnOf(event, faults)
-    if (turn) set(turn, event.at)
+    if (!turn) continue
+    const isEndOfFault = event.kind === 'step.witnessed' && !turn.begins
+    set(turn, event.at + (isEndOfFault ? (view.expected.lingersMs.get(event.step) ?? 0) : 0))
   }
   return new Spans(
     all,

@@ -92,6 +92,8 @@ export interface Expected {
   readonly releases: ReadonlyMap<number, AskedOfReleases>
   /** The server that a step makes stand still, by the step's number. Of machines the world tells that. */
   readonly hungServers: ReadonlyMap<number, MachineId>
+  /** How long after the end of a fault calls may arrive that it has held up, by the step's number. In milliseconds. */
+  readonly lingersMs: ReadonlyMap<number, number>
   /** What operators configure machines with, by the step's number. Undefined: nobody knows. */
   readonly configures: ReadonlyMap<number, GivenConf> | undefined
 }
@@ -106,6 +108,7 @@ const NOTHING_EXPECTED: Expected = {
   files: new Map(),
   releases: new Map(),
   hungServers: new Map(),
+  lingersMs: new Map(),
   configures: undefined,
 }
 

@@ -1,0 +1,84 @@
+// What judges have to know of a schedule: what its steps ask for, which the history tells only in words or not at all.
+
+import { UnitFileInvalid } from '../fleet/unit-file/parse.ts'
+import { serialiseUnitFile } from '../fleet/unit-file/serialise.ts'
+import { parseTypedUnitFile } from '../fleet/unit-file/typed.ts'
+import type { BroughtFile, Expected, WantedState } from '../invariants/history/view.ts'
+import { readByJudge } from '../invariants/rules/requirements.ts'
+import { FLEETLOCK_HOST, UPDATES_HOST } from '../machine/topology.ts'
+import type { Schedule, Step } from '../schedule/schedule.ts'
+import { type Behaviour, SOUND, UNTRUSTED } from '../worlds/world.ts'
+import { askedOfReleases } from './asked-of-releases.ts'
+import { givenConfs } from './given-confs.ts'
+
+export function expectedOf({ steps, expect }: Schedule): Expected {
+  return {
+    starts: byNumber(steps, (step) => (step.do === 'start-unit' ? step.unit : undefined)),
+    notRunning: new Set(expect?.notRunning),
+    sound: publishedOnly(SOUND, steps),
+    untrusted: publishedOnly(UNTRUSTED, steps),
+    asked: byNumber(steps, (step) => ('unit' in step && 'machine' in step ? step.machine : undefined)),
+    states: byNumber(steps, wantedState),
+    files: byNumber(steps, (step) =>
+      'unit' in step && 'file' in step && step.file !== undefined ? broughtFile(step.unit, step.file) : undefined,
+    ),
+    releases: byNumber(steps, askedOfReleases),
+    hungServers: byNumber(steps, hungServer),
+    lingersMs: byNumber(steps, (step) => (step.do === 'lose-answer' ? step.lateMs : undefined)),
+    configures: givenConfs(steps),
+  }
+}
+
+/** What is said of each step of which something is, by its number from 1. */
+function byNumber<T>(steps: readonly Step[], of: (step: Step) => T | undefined): ReadonlyMap<number, T> {
+  const said = new Map<number, T>()
+  for (const [index, step] of steps.entries()) {
+    const value = of(step)
+    if (value !== undefined) said.set(index + 1, value)
+  }
+  return said
+}
+
+function hungServer(step: Step): string | undefined {
+  if (!('how' in step) || step.how !== 'hung') return undefined
+  return step.do === 'impair-fleetlock' ? FLEETLOCK_HOST : UPDATES_HOST
+}
+
+function wantedState(step: Step): WantedState | undefined {
+  const state = WANTED[step.do]
+  return state && 'unit' in step ? { unit: step.unit, state } : undefined
+}
+
+/** What fleetctl's verbs mean. */
+const WANTED: Partial<Record<Step['do'], WantedState['state']>> = {
+  'submit-unit': 'inactive',
+  'load-unit': 'loaded',
+  'start-unit': 'launched',
+  'stop-unit': 'loaded',
+  'unload-unit': 'inactive',
+  'destroy-unit': 'destroyed',
+}
+
+const broughtFile = (unit: string, file: string): BroughtFile => ({
+  unit,
+  file,
+  read() {
+    try {
+      return readByJudge(unit, serialiseUnitFile(parseTypedUnitFile(file)))
+    } catch (error) {
+      if (error instanceof UnitFileInvalid) return undefined
+      throw error
+    }
+  },
+})
+
+/** The releases that were only ever published as one of these. */
+function publishedOnly(as: readonly Behaviour[], steps: Schedule['steps']): ReadonlySet<string> {
+  const only = new Map<string, boolean>()
+  for (const step of steps) {
+    if (step.do !== 'publish') continue
+    const { version, behaviour = 'boots' } = step
+    only.set(version, as.includes(behaviour) && only.get(version) !== false)
+  }
+  return new Set([...only].flatMap(([version, isSo]) => (isSo ? [version] : [])))
+}
