@@ -39,7 +39,7 @@ const scheduleOf = (machines: number, steps: readonly Step[]): Schedule => ({
   tuning: {
     ...QUICK,
     stormMs: 40_000,
-    settleMs: 30_000,
+    settleMs: 180_000, // a boot waits a third of it for apps, whose image a busy host pulls slowly
     // a host that is busy for some seconds does not cut anybody off
     fleet: { ...QUICK_FLEET, ttlSeconds: 10, stopTimeoutMs: 2_000, drainMs: 4_000 },
   },
