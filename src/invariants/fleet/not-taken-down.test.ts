@@ -43,6 +43,11 @@ describe('not-taken-down', () => {
     expect(violatedBy(stopping(story).judged())).not.toContain('not-taken-down'),
   )
 
+  test('says nothing of one that systemd had started, and that is asked to run only a moment after its stop', () => {
+    const story = stopping(new FleetStory().create(DB, service(), 'loaded').run(DB, 'm0'))
+    expect(violatedBy(story.wait(200).set(DB, 'launched').judged())).not.toContain('not-taken-down')
+  })
+
   describe('where the machine tells of no stop', () => {
     const started = (text: string) => new FleetStory().create(DB, text).run(DB, 'm0')
 

@@ -60,22 +60,21 @@ const versionsBetween = (view: View, from: number, until: number): RegistryVersi
   versionsDuring(view, from - CLOCK_SLACK_MS, heardBy(view, until))
 
 /**
- * Whether the unit was to run there at some time, and ever since. Read from the end: the reason for a stop is mostly recent,
+ * Whether the unit was to run there at some time before the stop, and ever since. Read from the end: the reason for a stop is mostly recent,
  * and the machine may have been up for long.
  */
 function isWantedThroughout(known: RegistryVersions, stop: Stop): boolean {
   let isWanted = false
   let isUnwantedLater = false
   let later: Pick<Snapshot, 'jobs' | 'machines'> | undefined
-  for (const { snapshot } of known.backwards()) {
-    const { jobs, machines } = snapshot
+  let wanted: Wanted = 'absent'
+  for (const { snapshot, at } of known.backwards()) {
     // most transactions are about the states of units, and change neither
-    if (later?.jobs === jobs && later.machines === machines) continue
-    later = { jobs, machines }
-    const wanted = wantedOn(snapshot, stop)
+    if (later?.jobs !== snapshot.jobs || later.machines !== snapshot.machines) wanted = wantedOn(snapshot, stop)
+    later = snapshot
     if (wanted === 'no') isUnwantedLater = true
     else if (wanted === 'yes' && isUnwantedLater) return false
-    else if (wanted === 'yes') isWanted = true
+    else if (wanted === 'yes' && at <= stop.at) isWanted = true
   }
   return isWanted
 }
@@ -100,7 +99,9 @@ function isOnCallThroughout(view: View, { up, unit, machine, hash, at }: Stop): 
 const hasLimit = ({ options }: Unit): boolean => options.some(({ name }) => name === 'RuntimeMaxSec')
 
 /** Absent: the machine is not in the registry, and so nothing there is about it. */
-function wantedOn(snapshot: Snapshot, { unit, machine, hash }: Stop): 'yes' | 'no' | 'absent' {
+type Wanted = 'yes' | 'no' | 'absent'
+
+function wantedOn(snapshot: Snapshot, { unit, machine, hash }: Stop): Wanted {
   if (!snapshot.machines.has(machine)) return 'absent'
   const job = snapshot.jobs.get(unit)
   if (job?.targetState !== 'launched' || job.unit?.hash !== hash) return 'no'
