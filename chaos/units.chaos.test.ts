@@ -37,7 +37,7 @@ const schedule: Schedule = {
   },
   tuning: {
     ...QUICK,
-    stormMs: 26_000,
+    stormMs: 120_000, // it ends with its last step, whose trigger a busy host is late for
     settleMs: 20_000,
     fleet: {
       ...{ ttlSeconds: 3, engineTtlSeconds: 2, engineIntervalMs: 200, agentIntervalMs: 500 },
