@@ -17,6 +17,12 @@ import type { Session, SessionMemory } from './session.ts'
 /** @param memory of this boot: what an earlier daemon of it left there */
 export const openSession = (config: FleetConfig, memory: SessionMemory): Session => new LeaseSession(config, memory)
 
+/**
+ * After one lifetime of a lease a lost host has killed its units, and an engine gives it up. But only a machine that is registered
+ * can lead: if the one that waits for the id is the last, nobody does.
+ */
+const LOST_FOR_LIFETIMES = 2
+
 class LeaseSession implements Session {
   /** The lease under which the machine is registered, once the store has confirmed it. */
   #held: HeldLease | undefined
@@ -97,10 +103,12 @@ class LeaseSession implements Session {
 
   /** Tries until the machine is registered. Says once that another host has its place. */
   *#register(): Program<HeldLease> {
-    const { machine } = this.#config
+    const { machine, tuning } = this.#config
     let told: string | undefined
+    let lost: { readonly as: number; readonly until: number } | undefined
     for (;;) {
-      const attempt = yield* register(this.#config, this.#holder)
+      const givenUp = lost !== undefined && lost.until <= (yield* now()) ? lost.as : undefined
+      const attempt = yield* register(this.#config, this.#holder, givenUp)
       if (attempt.kind === 'registered') {
         const { lease } = attempt
         this.#holder.lease = undefined
@@ -112,6 +120,9 @@ class LeaseSession implements Session {
       if (attempt.kind === 'taken' && attempt.other !== told) {
         told = attempt.other
         yield* record<FleetFact>({ kind: 'fleet.duplicate', machine, other: told })
+      }
+      if (attempt.kind === 'taken' && attempt.lostAs !== undefined && attempt.lostAs !== lost?.as) {
+        lost = { as: attempt.lostAs, until: (yield* now()) + LOST_FOR_LIFETIMES * 1000 * tuning.ttlSeconds }
       }
       yield* this.#backOff.wait()
     }

@@ -56,19 +56,43 @@ describe('TestDetectMachineId', () => {
     expect(second.session.lease).toBeDefined()
   })
 
-  test('a host with the id of one that is lost waits until that is given up', () => {
-    const t = fleetTrial()
-    const first = machineIn(t).daemon()
-    t.pass(100)
-    t.kernel.drop(first.task)
-    const { host, daemon } = machineIn(t, { host: 'twin' })
-    const { session } = daemon()
-    t.pass(5 * TTL_MS)
-    expect([t.stored().has(PRESENCE), session.lease]).toEqual([false, undefined])
-    expect(host.told).toMatchObject([{ kind: 'fleet.duplicate', machine: 'a', other: 'a' }])
-    t.ask(t.operator, remove({ key: lastPresenceKey('a') }))
-    t.pass(TTL_MS / 2)
-    expect(session.lease).toBeDefined()
+  describe('a host with the id of one that is lost', () => {
+    /** The session of the first has ended after one lifetime, and the twin has waited for nearly two more. */
+    function waiting() {
+      const t = fleetTrial()
+      const first = machineIn(t)
+      const { task } = first.daemon()
+      t.pass(100)
+      t.kernel.drop(task)
+      const { host, daemon } = machineIn(t, { host: 'twin' })
+      const { session } = daemon()
+      t.pass(2.5 * TTL_MS)
+      expect([t.stored().has(PRESENCE), session.lease]).toEqual([false, undefined])
+      expect(host.told).toMatchObject([{ kind: 'fleet.duplicate', machine: 'a', other: 'a' }])
+      return { t, first, session }
+    }
+
+    test('waits until that is given up', () => {
+      const { t, session } = waiting()
+      t.ask(t.operator, remove({ key: lastPresenceKey('a') }))
+      t.pass(TTL_MS / 2)
+      expect(session.lease).toBeDefined()
+    })
+
+    test('takes its place after two lifetimes, where no engine gives it up', () => {
+      const { t, session } = waiting()
+      t.pass(2 * TTL_MS)
+      expect(session.lease).toBeDefined()
+    })
+
+    test('begins to wait anew if that was back meanwhile', () => {
+      const { t, first, session } = waiting()
+      const { task } = first.daemon()
+      t.pass(TTL_MS / 4)
+      t.kernel.drop(task)
+      t.pass(2.5 * TTL_MS)
+      expect([t.stored().has(PRESENCE), session.lease]).toEqual([false, undefined])
+    })
   })
 
   test('a presence that cannot be read is not overwritten', () => {

@@ -10,7 +10,7 @@
 //
 // The presence is also written to the key `last`, without a lease. That key outlives the session, and reserves the id and
 // the claims for this host: another host with the same id can register only once this one has left, or the engine has given
-// it up (engine/lost-machines.ts).
+// it up (engine/lost-machines.ts). Where no engine is left to do so, the other host takes the key over after a longer wait.
 
 import { now, type Program } from '../../runtime/operation.ts'
 import {
@@ -32,14 +32,15 @@ import { ensureLease, isGone, type LeaseHolder } from './held-lease.ts'
 
 export type Registration =
   | { readonly kind: 'registered'; readonly lease: HeldLease }
-  /** Another host has registered this machine's id. */
-  | { readonly kind: 'taken'; readonly other: string }
+  /** Another host has registered this machine's id. `lostAs`: its session has ended, and its key `last` has this mod revision. */
+  | { readonly kind: 'taken'; readonly other: string; readonly lostAs?: number }
   /** Not registered yet, or the outcome is unknown. */
   | { readonly kind: 'unsure' }
 
 const UNSURE: Registration = { kind: 'unsure' }
 
-export function* register(config: FleetConfig, holder: LeaseHolder): Program<Registration> {
+/** @param givenUp the `lostAs` of another host that has been lost for so long that it runs nothing any more */
+export function* register(config: FleetConfig, holder: LeaseHolder, givenUp?: number): Program<Registration> {
   const { machine } = config
   const read = yield* txn({
     compares: [],
@@ -48,12 +49,13 @@ export function* register(config: FleetConfig, holder: LeaseHolder): Program<Reg
   })
   if (read.kind !== 'ok') return UNSURE
   const [there, last] = read.value.answers.map((answer) => (answer as RangeAnswer).kvs[0]) // both are ranges
-  const found = there ?? last
+  const found = there ?? (last?.modRevision === givenUp ? undefined : last)
   if (found !== undefined) {
     if (holder.lease !== undefined && found.lease === holder.lease.id)
       return { kind: 'registered', lease: holder.lease }
     const owner = ownerOf(found, config)
-    if (owner.kind === 'other') return { kind: 'taken', other: owner.host }
+    if (owner.kind === 'other')
+      return { kind: 'taken', other: owner.host, ...(!there && { lostAs: found.modRevision }) }
     if (owner.kind === 'later') return UNSURE
     const ended = there && (yield* leaseRevoke(owner.session))
     if (ended && ended.kind !== 'ok' && !isGone(ended)) return UNSURE
