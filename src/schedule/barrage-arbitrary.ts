@@ -158,7 +158,7 @@ function hits(
 ): fc.Arbitrary<readonly Step[]> {
   const soon = fc.oneof(...[10, 10, 10, 50, callTimeoutMs].map((max) => fc.nat({ max })))
   const nearlyGood = soon.map((ms) => Math.max(0, goodAfterMs - ms))
-  const none = fc.constant([])
+  const none = fc.constant<readonly [laterMs: number, act: Operation][]>([])
   const acts =
     operations.length === 0 ? none : fc.array(fc.tuple(soon, fc.oneof(...operations)), { minLength: 1, maxLength: 2 })
   const each = instants.map((instant) =>

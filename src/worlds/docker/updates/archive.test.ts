@@ -51,7 +51,7 @@ describe('the releases of a run', () => {
       const releases = new Releases(undefined)
       const { declared, served } = await releases.build('2.0.0', behaviour)
       await using folder = await temporary()
-      const measured = await measureBytes(folder.path, served, declared.signature, releases.publicKey)
+      const measured = await measureBytes(folder.path, served!, declared.signature, releases.publicKey)
       const wrong = [
         ...(measured.size < declared.size ? ['short'] : []),
         ...(measured.sha256 === declared.sha256 ? [] : ['hash']),
@@ -67,7 +67,7 @@ describe('the releases of a run', () => {
       }
       expect(wrong).toEqual(expected[behaviour] ?? [])
       expect((await releases.build('2.0.0', behaviour)).declared).toEqual(declared)
-      expect(createHash('sha256').update(served).digest('base64')).toBe(measured.sha256)
+      expect(createHash('sha256').update(served!).digest('base64')).toBe(measured.sha256)
     },
   )
 })
