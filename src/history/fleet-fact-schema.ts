@@ -50,7 +50,14 @@ export const FLEET_FACTS = [
     why: z.string(),
   }),
   z.looseObject({ kind: z.literal('unit.up'), machine: id, unit: id, process: z.string(), hash }),
-  z.looseObject({ kind: z.literal('unit.down'), machine: id, unit: id, process: z.string(), how: z.string() }),
+  z.looseObject({
+    kind: z.literal('unit.down'),
+    machine: id,
+    unit: id,
+    process: z.string(),
+    how: z.string(),
+    asked: z.literal(true).optional(),
+  }),
   z.looseObject({
     kind: z.literal('unit.answers'),
     ...{ machine: id, unit: id, process: z.string(), by: z.string() },

@@ -91,6 +91,8 @@ export type UnitFact =
       readonly unit: string
       readonly process: string
       readonly how: string
+      /** It had been asked to end, whatever it made of that. Only the simulation sees it. */
+      readonly asked?: true | undefined
     }
 
 /** What else was seen of a unit on its machine. */

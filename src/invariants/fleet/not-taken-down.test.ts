@@ -54,6 +54,13 @@ describe('not-taken-down', () => {
     test('is violated by the SIGTERM that the world saw', () =>
       breaks(running().down(DB, 'm0'), 'not-taken-down', says))
 
+    test('and by the end of a process that was asked for it, and took it well', () => {
+      const story = running()
+      const { process } = story.events.findLast((event) => event.kind === 'unit.up')!
+      story.say('world', { kind: 'unit.down', machine: 'm0', unit: DB, process, how: 'exited with 0', asked: true })
+      breaks(story, 'not-taken-down', says)
+    })
+
     test.each<[string, FleetStory]>([
       ['the unit was not to run', running().set(DB, 'loaded')],
       ['systemd may have a reason', started('[Service]\nExecStart=/usr/bin/app\nWatchdogSec=1\n')],

@@ -48,7 +48,7 @@ const endedFirst = ({ end }: Copy, at: number): boolean =>
 
 /** A machine that goes down tells of no stop any more, however long that takes. So one that is off later is left out. */
 function* untold(view: View, { unit, machine: host, up, end }: Copy): Generator<Stop> {
-  if (end?.kind !== 'unit.down' || end.how !== ASKED_TO_END) return
+  if (end?.kind !== 'unit.down' || !(end.asked === true || end.how === ASKED_TO_END)) return
   const [machine, file] = [fleetIdOf(view, host), unitOf(view, unit, up.hash)]
   if (machine === undefined || file === undefined || offOf(view, machine).hasBetween(end.at, Infinity)) return
   if (isLeftAlone(view, file)) yield { unit, hash: up.hash, machine, up, at: end.at, id: end.id }

@@ -18,7 +18,8 @@ import type { Running } from './programs/running.ts'
 /** What the world is told of units' main processes. */
 export interface ProcessObserver {
   up(process: ProcessId, command: Command): void
-  down(process: ProcessId, command: Command, exit: Exit): void
+  /** @param asked its manager had sent it a SIGTERM */
+  down(process: ProcessId, command: Command, exit: Exit, asked: boolean): void
   /** Whether it answers has changed, while it runs. */
   answers?(process: ProcessId, command: Command, how: Answering): void
   /** Nothing is known of a program or an image of the unit: it is taken for an app that runs. */
@@ -43,6 +44,8 @@ interface Process {
   answers: Answering
   /** Requests that wait until it begins or stops to answer. */
   asking: readonly Reply[]
+  /** Its manager has sent it a SIGTERM. */
+  asked?: true
   /** Undefined while it is alive. */
   exit?: Exit
 }
@@ -107,7 +110,9 @@ export class SimProcesses {
       case 'signal':
       case 'fence':
         return this.#clock.after(this.#random.between(...SIGNAL_MS), () => {
-          const { command, program } = this.#known(request.process)
+          const process = this.#known(request.process)
+          const { command, program } = process
+          if (request.kind === 'signal' && request.signal === 'TERM') process.asked = true
           program.signal(request.kind === 'signal' ? request.signal : 'KILL')
           if (request.kind === 'fence') this.#engine?.killAllOf(command.unit)
           reply.answer(ok(undefined))
@@ -162,7 +167,7 @@ export class SimProcesses {
 
   #ended(process: Process, exit: Exit): void {
     process.exit = exit
-    if (process.command.role === 'main') this.#observer.down(process.id, process.command, exit)
+    if (process.command.role === 'main') this.#observer.down(process.id, process.command, exit, process.asked === true)
     for (const reply of process.waiting) reply.answer(exit)
     process.waiting = []
     this.#answers(process, null)

@@ -14,9 +14,9 @@ export function unitRecorder(
   const answering = new Set<string>()
   return {
     up: (process, { unit, hash }) => world.record({ kind: 'unit.up', machine, unit, process, hash }),
-    down: (process, { unit }, exit) => {
+    down: (process, { unit }, exit, asked) => {
       answering.delete(process)
-      world.record({ kind: 'unit.down', machine, unit, process, how: exitWords(exit) })
+      world.record({ kind: 'unit.down', machine, unit, process, how: exitWords(exit), ...(asked && { asked }) })
     },
     answers: (process, { unit }, how) => {
       const by = isAnswer(how) ? (WORDS[how.by] ?? how.by) : undefined
