@@ -1,6 +1,7 @@
 // After how many schedules and how long a hunt finds each seeded bug, and how small it makes what it found.
 
 import { spawn } from 'node:child_process'
+import { hash } from 'node:crypto'
 import { availableParallelism } from 'node:os'
 import { text } from 'node:stream/consumers'
 import { huntToTheEnd } from '../../properties/hunts.ts'
@@ -15,6 +16,8 @@ interface Find {
   readonly seconds: number
   readonly shrunkIn: number
   readonly steps: number
+  /** The same for finds that end in the same schedule, byte for byte. */
+  readonly minimum: string
 }
 
 /** Null: not found within the schedules that the tests give it. */
@@ -22,7 +25,13 @@ function find({ platform, caughtBy, pace, updates, fleet = 'never', withinRuns }
   const found = huntToTheEnd({ platform, pace, updates, fleet, seed, maxRuns: withinRuns, invariant: caughtBy })
   if (found.kind !== 'found') return null
   const { run, tally, shrink, minimal } = found
-  return { runs: run, seconds: tally.ms / 1000, shrunkIn: shrink.ms / 1000, steps: minimal.schedule.steps.length }
+  return {
+    runs: run,
+    seconds: tally.ms / 1000,
+    shrunkIn: shrink.ms / 1000,
+    steps: minimal.schedule.steps.length,
+    minimum: hash('sha256', JSON.stringify(minimal.schedule)),
+  }
 }
 
 type Finds = readonly (Find | null)[]
@@ -54,6 +63,8 @@ async function huntAll(): Promise<ReadonlyMap<number, Finds>> {
 const cells = (finds: Finds, show: (found: Find) => string): string =>
   finds.map((found) => (found ? show(found) : 'not found')).join(', ')
 
+const minimaOf = (finds: Finds): number => new Set(finds.flatMap((found) => found?.minimum ?? [])).size
+
 const seconds = (value: number): string => (value < 10 ? value.toFixed(1) : String(Math.round(value)))
 
 /** The top of the page. */
@@ -66,6 +77,7 @@ export async function measuredFinds(): Promise<string> {
       cells(finds, (each) => seconds(each.seconds)),
       cells(finds, (each) => seconds(each.shrunkIn)),
       cells(finds, ({ steps }) => String(steps)),
+      minimaOf(finds),
     ]
     return `| ${columns.join(' | ')} |`
   })
@@ -76,10 +88,11 @@ export async function measuredFinds(): Promise<string> {
 
 Each of ${seededBugs.length} seeded bugs (\`platforms/seeded-bugs\`) is hunted from the seeds ${SEEDS.join(', ')}, the first by its test, on one core each.
 In each cell: the three seeds. Of ${all.length} hunts ${times.length} found their bug, ${within(1)}, ${within(10)}, ${within(60)}.
+The finds of ${[...found.values()].filter((finds) => minimaOf(finds) === 1).length} bugs end in one schedule, byte for byte; \`-- --minima\` measures that from more seeds.
 Written by \`npm run track-record\` on Node ${process.version}.
 
-| seeded bug | caught by | seen in | found in schedule | after seconds | shrunk in seconds | steps then |
-| --- | --- | --- | --- | --- | --- | --- |
+| seeded bug | caught by | seen in | found in schedule | after seconds | shrunk in seconds | steps then | different schedules |
+| --- | --- | --- | --- | --- | --- | --- | --- |
 ${rows.join('\n')}
 `
 }
