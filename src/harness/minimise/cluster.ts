@@ -59,8 +59,9 @@ export function onPlainClusters(
   })
 }
 
-/** When a machine may reboot, and how long that takes. */
-const timesOf = ({ window, blackout, bootMs, soakMs }: MachineSpec): Partial<MachineSpec> => ({
+/** Whether and when a machine may reboot, and how long that takes. */
+const timesOf = ({ strategy, window, blackout, bootMs, soakMs }: MachineSpec): Partial<MachineSpec> => ({
+  ...(strategy === 'off' && { strategy }),
   ...(window && { window }),
   ...(blackout && { blackout }),
   ...(bootMs === undefined ? {} : { bootMs }),

@@ -1,7 +1,8 @@
+import { isDeepStrictEqual } from 'node:util'
 import { describe, expect, test } from '@jest/globals'
 import fc from 'fast-check'
 import { hasFleet } from '../../machine/topology.ts'
-import { scheduleArbitrary } from '../../schedule/arbitrary.ts'
+import { cluster, scheduleArbitrary } from '../../schedule/arbitrary.ts'
 import type { Schedule, Step } from '../../schedule/schedule.ts'
 import { PLAIN, service } from '../../invariants/fleet/fleet-story-fixture.ts'
 import { minimise } from './minimise.ts'
@@ -49,6 +50,31 @@ describe('minimise, of units', () => {
     expect(smallest(conflicts).steps).toMatchObject([
       { do: 'start-unit', file: expect.stringMatching(/^\[Service\]\nExecStart=\S+.*\n\s*Conflicts=.*\s*$/) },
     ])
+  })
+
+  test('nor an option, a command or an empty line', () => {
+    const file = '\n[Service]\nExecStart=/bin/old\nExecStart=\nExecStart=/usr/bin/app --port 80 --stop-ms 300\n\n\n'
+    const [some] = fc.sample(drawn, { seed: 3, numRuns: 1 })
+    const steps: Step[] = [{ when: { at: 0 }, do: 'submit-unit', machine: 'm0', unit: 'a.service', file }]
+    const topology = { machines: cluster({ both: 1 }).machines.map((each) => ({ ...each, fleet: { metadata: {} } })) }
+    const fails = (each: Schedule): boolean => JSON.stringify(each.steps).includes('--stop-ms 300')
+    expect(minimise({ ...some!, topology, steps }, fails, { keepTopology: false }).schedule.steps).toMatchObject([
+      { file: '[Service]\nExecStart=/usr/bin/app --stop-ms 300\n' },
+    ])
+  })
+
+  test('are brought first, where steps that only passed the time can go then', () => {
+    const [some] = fc.sample(drawn, { seed: 3, numRuns: 1 })
+    const { machine } = some!.steps.find((step) => step.do === 'start-unit')!
+    const ask = (at: number): Step => ({ when: { at }, do: 'ask-reboot', machine })
+    const start = (at: number): Step => ({ when: { at }, do: 'submit-unit', machine, unit: 'a.service', file: PLAIN })
+    const ways = [
+      [ask(1_000), start(3_000), ask(4_000)],
+      [start(0), ask(5_000), ask(5_000)],
+      [start(0), ask(5_000)],
+    ]
+    const fails = ({ steps }: Schedule) => ways.some((way) => isDeepStrictEqual(way, steps))
+    expect(minimise({ ...some!, steps: ways[0]! }, fails, { keepTopology: true }).schedule.steps).toEqual(ways[2])
   })
 
   test('a cluster of one’s own stays as it is', () => {

@@ -60,9 +60,23 @@ export function plainUnits(search: Search): void {
   ;[single, numbered, called].some((by) => search.try(renaming(best, by)))
   eachStep(search, (step) =>
     'file' in step && step.file !== undefined
-      ? [PLAIN_FILE, step.file.replace(/^(ExecStart=\S+) .*$/m, '$1')].map((file) => ({ ...step, file }))
+      ? [PLAIN_FILE, ...plainerFiles(step.file)].map((file) => ({ ...step, file }))
       : [],
   )
+}
+
+const COMMANDS = /^ExecStart=.*\n/gm
+
+/** With a program that is told nothing, or one thing less; with its last command alone; with no empty lines but between sections. */
+function plainerFiles(file: string): readonly string[] {
+  const last = file.match(COMMANDS)?.at(-1) ?? ''
+  const tidy = `${file.replaceAll(/\s*\n/g, '\n').trim().replaceAll('\n[', '\n\n[')}\n`
+  return [
+    file.replace(/^(ExecStart=\S+) .*$/m, '$1'),
+    ...[...last.matchAll(/ --[\w-]+(?: [^\s-]\S*)?/g)].map(([option]) => file.replace(option, '')),
+    file.replaceAll(COMMANDS, '').replace('[Service]\n', (section) => section + last),
+    tidy,
+  ]
 }
 
 /** The schedule with other names for its units, in their files too. */

@@ -12,6 +12,14 @@ export function dropSkipped(search: Search): void {
   search.try({ ...best, steps: best.steps.filter((_, index) => !skipped.has(index + 1)) })
 }
 
+/** A step that only brings about what another waits for can go, if all others keep the times at which they took place. */
+export function dropCauses(search: Search): void {
+  const { steps } = search.best
+  if (steps.every(({ when }) => 'at' in when)) return
+  const timed = steps.map((step) => ({ ...step, when: sameInstants(search, step)[0] ?? step.when }))
+  timed.some((_, index) => search.trySteps(timed.toSpliced(index, 1)))
+}
+
 /** So many events before a step may be what it is about. */
 const MOST_CAUSES = 3
 

@@ -105,6 +105,24 @@ describe('minimise', () => {
     expect(asked).toBeLessThan(50)
   })
 
+  test('drops a step whose only part is to bring about the event that another waits for', () => {
+    const drawn = alone([
+      { when: { at: 0 }, do: 'ask-reboot', machine: 'm0' },
+      { when: { on: 'boot.good', plusMs: 0 }, do: 'unlock', machine: 'm0' },
+    ])
+    const stamp = { id: '', source: 'conductor', seq: 0 }
+    const history = () => [
+      { ...stamp, at: 0, kind: 'phase' as const, phase: 'storm' as const },
+      ...[0, 1_347].map((at, index) => ({ ...stamp, at, kind: 'step.applied' as const, step: index + 1, does: '' })),
+    ]
+    const fails = (each: Schedule) =>
+      each.steps.some(
+        (step) => step.do === 'unlock' && ('at' in step.when ? step.when.at === 1_347 : count(each, 'ask-reboot') > 0),
+      )
+    const { schedule } = minimise(drawn, fails, { keepTopology: true, history })
+    expect(schedule.steps).toEqual([{ when: { at: 1_347 }, do: 'unlock', machine: 'm0' }])
+  })
+
   test('drops all steps that never took place with one run', () => {
     const drawn = alone([1, 2, 3, 4, 5].map((at) => ({ when: { at }, do: 'unlock', machine: 'm0' })))
     const stamp = { id: '', at: 0, source: 'conductor', seq: 0, does: '', why: '' }

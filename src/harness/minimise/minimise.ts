@@ -8,11 +8,11 @@ import type { Event } from '../../history/event.ts'
 import { type Schedule, scheduleSchema } from '../../schedule/schedule.ts'
 import { dropMachines, plainCluster, plainMachines, plainTuning } from './cluster.ts'
 import { expectedOfSteps, plainFleet, plainUnits, withoutZones } from './fleet.ts'
-import { dropSkipped } from './history.ts'
+import { dropCauses, dropSkipped } from './history.ts'
 import { Search } from './search.ts'
 import { FEW_STEPS, oneFault, otherInstants, otherSteps, smallStories } from './stories.ts'
 import { dropChunks, dropPairs, dropSingles, otherOrders, plainFields, plainKinds, plainPlaces } from './steps.ts'
-import { plainInstants, plainLengths } from './times.ts'
+import { plainInstants, plainLengths, unitsFirst } from './times.ts'
 import { plainChannels, plainVersions, withoutPromotions } from './updates.ts'
 import { plainWindows } from './windows.ts'
 
@@ -64,6 +64,7 @@ export function minimise(
       ...ofCluster(withoutPromotions, plainFleet, plainChannels, plainWindows, plainCluster, plainTuning),
     ],
     [
+      unitsFirst,
       dropSingles,
       ...ofCluster(dropMachines, plainMachines),
       plainVersions,
@@ -74,7 +75,7 @@ export function minimise(
       plainKinds,
       plainPlaces,
     ],
-    [otherOrders, dropPairs],
+    [dropCauses, otherOrders, dropPairs],
   ]
   const getsFurther = (stage: readonly Pass[]): boolean => {
     const before = search.best

@@ -55,7 +55,7 @@ export function smallStories(search: Search, keepFiles: boolean): void {
   if (search.startOver(short, mostRuns(best)) || best.steps.length < 2) return
   const stories = withSteps((setting) => {
     const opening = openingOf(setting, best.steps)
-    return anyStep({ ...setting, steps: [opening] }).map((next) => [opening, next])
+    return [...anyStep({ ...setting, steps: [opening] }), ...another(opening)].map((next) => [opening, next])
   })
   search.startOver(stories, mostRuns(best))
 }
@@ -73,6 +73,13 @@ function openingOf({ topology, tuning }: Schedule, steps: readonly Step[] = []):
   return tuning.updates
     ? { when, do: 'publish', version: LADDER[0], channel: 'alpha' }
     : { when, do: 'ask-reboot', machine }
+}
+
+/** A second unit or release: at once, when the first is there, and when that has been so for a while. */
+function another(first: Step): readonly Step[] {
+  const instants = [AT_ONCE, LATER, { at: 2_000 }]
+  if (first.do === 'publish') return instants.map((when) => ({ ...first, when, version: LADDER[1] }))
+  return first.do === 'start-unit' ? instants.map((when) => ({ ...first, when, unit: 'b.service' })) : []
 }
 
 /** The find's own steps, or all but one, at other instants and on a small cluster. */
