@@ -78,7 +78,8 @@ export type CheckedIn =
 
 /**
  * Registers a machine, or refreshes what is known of it. The same value comes back when nothing is worth keeping: the
- * time of the check moves only every five minutes, as upstream, to spare the store. `refused`: its version is none.
+ * time of the check moves only every five minutes, as upstream, to spare the store, and with a new version: it tells which of a
+ * machine's tracks has heard of it last. `refused`: its version is none.
  *
  * A machine that installed an update and boots without it has rolled back; upstream goes on waiting for it, and the
  * rollout counts as fine (coreos/bugs #327). Whoever does not name its boot is judged by `decide`, once its time is up.
@@ -94,7 +95,7 @@ export function checkedIn(known: Instance | undefined, check: Check): CheckedIn 
   }
   const described = withTraits(known, traits)
   const isSame = known.track === track && known.version === version
-  const refreshed = isSame ? described : { ...described, track, version }
+  const refreshed = isSame ? described : { ...described, track, version, lastCheckAt: at }
   const stale = at - known.lastCheckAt >= CHECK_RESOLUTION_MS
   const instance = stale ? { ...refreshed, lastCheckAt: at } : refreshed
   if (known.status !== 'Installed' || !isLaterBoot(known, boot) || runsGranted(instance)) {
