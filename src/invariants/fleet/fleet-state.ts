@@ -35,6 +35,8 @@ export class FleetState {
   /** The machines with fleet. */
   readonly #hosts: ReadonlyMap<MachineId, Host>
   readonly #places: readonly (readonly [MachineId, Host])[]
+  /** The ids that more than one of them has. Only of these the registry has to be asked whose they are. */
+  readonly #sharedIds: ReadonlySet<MachineId>
   /** Where something was still to happen when `isAtRest` looked last: the place of a machine from 1, or 0 for all together. */
   #busyPlace = 1
   /** The id of the machine at that place, as long as nothing was told that could have changed what is to happen there. */
@@ -56,6 +58,8 @@ export class FleetState {
       ),
     )
     this.#places = [...this.#hosts]
+    const byId = Map.groupBy(this.#hosts.values(), ({ id }) => id)
+    this.#sharedIds = new Set([...byId].flatMap(([id, hosts]) => (hosts.length > 1 ? [id] : [])))
     this.#processes = new UnitProcesses((machine) => this.#hosts.get(machine)?.id)
   }
 
@@ -86,12 +90,12 @@ export class FleetState {
 
   /** Another machine is registered under this id, and what is shown of it is shown there. */
   #isOfAnother(id: MachineId, host: MachineId): boolean {
-    const registered = this.snapshot.machines.get(id)
+    const registered = this.#sharedIds.has(id) ? this.snapshot.machines.get(id) : undefined
     return registered !== undefined && registered.host !== host && this.#hosts.has(registered.host)
   }
 
   #registered(id: MachineId): void {
-    const host = this.snapshot.machines.get(id)?.host
+    const host = this.#sharedIds.has(id) ? this.snapshot.machines.get(id)?.host : undefined
     if (host !== undefined && this.#hosts.get(host)?.id === id) this.#shown.registered(id, host)
   }
 

@@ -2,6 +2,7 @@
 // machine was to start them. A fold, a part of fleet-state.ts.
 
 import type { Event, EventOf, MachineId } from '../../history/event.ts'
+import { toldBy } from '../history/told-by.ts'
 
 type Up = EventOf<'unit.up'>
 
@@ -20,6 +21,8 @@ export class UnitProcesses {
   readonly #tried = new Map<string, Set<MachineId>>()
   /** Units that a machine's fence killed, and that nobody has tried to start there since. */
   readonly #fenced = new Map<MachineId, Set<string>>()
+  /** By id, the machine that joined under it last. What its twin goes through changes nothing. */
+  readonly #joined = new Map<MachineId, MachineId>()
 
   /** @param idOf the id under which a machine's fleet registers */
   constructor(idOf: (machine: MachineId) => MachineId | undefined) {
@@ -47,12 +50,15 @@ export class UnitProcesses {
         return this.#running.get(this.#idOf(event.machine))?.get(event.machine)?.delete(event.process) === true
       case 'machine.off': {
         const id = this.#idOf(event.machine)
-        if (id !== undefined) {
+        if (id !== undefined && (this.#joined.get(id) ?? event.machine) === event.machine) {
           for (const tried of this.#tried.values()) tried.delete(id)
           this.#fenced.delete(id)
         }
         return this.#running.get(id)?.delete(event.machine) === true
       }
+      case 'fleet.joined':
+        this.#joined.set(event.machine, toldBy(event))
+        return false
       case 'fleet.fenced':
         this.#fenced.set(event.machine, new Set(event.units))
         return true

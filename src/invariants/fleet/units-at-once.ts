@@ -44,6 +44,7 @@ export const unitsAtOnce: Invariant = {
         if (++looks === MOST_LOOKS) break
       }
       if (event.kind === 'machine.on') off.delete(event.machine)
+      registry.at = event.at
       if (state.see(event)) [since, isSeen] = [event.at, false]
     }
     return held(looks)
