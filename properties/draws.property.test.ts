@@ -116,6 +116,8 @@ const UPDATES: Situations = {
   'power that fails again and again': [4, powerFailsOften],
   'updates that are switched off': [2, some('configure', ({ text = '' }) => text.includes('SERVER=disabled'))],
   'a release that hangs': [8, some('publish', ({ behaviour }) => behaviour === 'hangs')],
+  'a release whose file is missing': [4, some('publish', ({ behaviour }) => behaviour === 'missing')],
+  'a release that cannot be unpacked': [4, some('publish', ({ behaviour }) => behaviour === 'no-archive')],
   'writes to a disk that are lost': [10, some('lose-answer', ({ calls }) => calls === 'disk')],
   'office hours': [6, some('set-policy', ({ policy }) => policy.officeHours === true)],
   'a release that is barred from channels': [2, some('blacklist', ({ channels }) => channels.length > 0)],

@@ -35,6 +35,21 @@ export function withoutZones(search: Search): void {
   onPlainClusters({ ...best, steps }).some((candidate) => search.try(candidate))
 }
 
+export const bringsUnit = (step: Step): step is Step & { readonly unit: string; readonly file: string } =>
+  'file' in step && step.file !== undefined
+
+/**
+ * Units are brought at once, and all else happens together when they run. Steps that were only there to pass the time can go then, which
+ * no change of one instant shows.
+ */
+export function unitsFirst(search: Search): void {
+  const { steps } = search.best
+  if (!steps.some(bringsUnit)) return
+  ;[1_000, 2_000, 5_000].some((at) =>
+    search.trySteps(steps.map((step) => ({ ...step, when: { at: bringsUnit(step) ? 0 : at } }))),
+  )
+}
+
 export const PLAIN_FILE = '[Service]\nExecStart=/usr/bin/app\n'
 
 /** The 2 of `a@2.service`. */

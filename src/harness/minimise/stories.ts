@@ -6,7 +6,7 @@ import { LADDER } from '../../actions/versions.ts'
 import { isFault, notApplicable, plainSteps } from '../../schedule/kinds.ts'
 import type { Operation, Schedule, Step, TriggerEvent, When } from '../../schedule/schedule.ts'
 import { onPlainClusters, quickFor } from './cluster.ts'
-import { PLAIN_FILE } from './fleet.ts'
+import { bringsUnit, PLAIN_FILE } from './fleet.ts'
 import type { Search } from './search.ts'
 
 const MOST_MACHINES = 3
@@ -59,9 +59,6 @@ export function smallStories(search: Search, keepFiles: boolean): void {
   })
   search.startOver(stories, mostRuns(best))
 }
-
-const bringsUnit = (step: Step): step is Step & { readonly unit: string; readonly file: string } =>
-  'file' in step && step.file !== undefined
 
 /** A unit, a release or a reboot: the first that these steps have, or a plain one. */
 function openingOf({ topology, tuning }: Schedule, steps: readonly Step[] = []): Step {

@@ -11,19 +11,6 @@ const ROUND = [1_000, 100, 10, 1].flatMap((unit) =>
 )
 
 /**
- * Units are brought at once, and all else happens together when they run. Steps that were only there to pass the time can go then, which
- * no change of one instant shows.
- */
-export function unitsFirst(search: Search): void {
-  const { steps } = search.best
-  const bringsUnit = (step: Step): boolean => 'file' in step
-  if (!steps.some(bringsUnit)) return
-  ;[1_000, 2_000, 5_000].some((at) =>
-    search.trySteps(steps.map((step) => ({ ...step, when: { at: bringsUnit(step) ? 0 : at } }))),
-  )
-}
-
-/**
  * A step waits for a time if that will do, at best for none, and else for an event. A bug that depends on a race would keep the steps
  * that win the race. A trigger that names a machine becomes one that names none.
  */
