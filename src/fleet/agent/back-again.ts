@@ -23,12 +23,12 @@ export function* clusterReadiness(parts: FleetParts): Program<Readiness> {
   return together([here, yield* readinessOfAll(placed)])
 }
 
-/** It has a machine, and what it needs there. */
+/** It has a machine, and what it needs there. No agent loads a unit whose target state cannot be read. */
 function isToRun({ unit, targetState, target }: Job, { jobs }: Snapshot): boolean {
   if (unit === undefined || targetState !== 'launched' || unit.requirements.global || target === undefined) return false
   return !lacksUnit(unit, (name) => {
-    const other = jobs.get(name)
-    return other?.targetState !== 'inactive' && (other?.target === target || other?.unit?.requirements.global === true)
+    const { unit: other, target: there, targetState: state = 'inactive' } = jobs.get(name) ?? {}
+    return state !== 'inactive' && (there === target || other?.requirements.global === true)
   })
 }
 

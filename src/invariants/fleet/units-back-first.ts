@@ -1,5 +1,5 @@
 import { lacksUnit } from '../../fleet/placement/ties.ts'
-import type { Job } from '../../fleet/snapshot.ts'
+import type { Job, Snapshot } from '../../fleet/snapshot.ts'
 import type { Unit } from '../../fleet/unit.ts'
 import type { EventOf, MachineId } from '../../history/event.ts'
 import { hasFleet } from '../../machine/topology.ts'
@@ -68,9 +68,10 @@ function notStartedIn(view: View, { good, began, tried }: Boot): string | undefi
   if (id === undefined || jobs === undefined || sharesId(view, good.machine)) return undefined
   for (const { unit: name } of placedOn(view, id).between(0, good.at)) {
     const unit = toRunOn(id, jobs.get(name))
-    if (!unit || tried.has(name) || lacksUnit(unit, (other) => jobs.get(other)?.target === id)) continue
+    if (!unit || tried.has(name)) continue
     const during = registryDuring(view, began, good.at)
-    if (during.every((registry) => toRunOn(id, registry.jobs.get(name))?.hash === unit.hash)) return name
+    if (during.every(({ jobs: then }) => toRunOn(id, then.get(name))?.hash === unit.hash && hasAllOn(id, unit, then)))
+      return name
   }
   return undefined
 }
@@ -95,7 +96,7 @@ function notStartedElsewhere(view: View, { good }: Boot): Moved | undefined {
     const during = registryDuring(view, joinedOf(view, id).lastUntil(good.at)?.at ?? good.at, good.at)
     const isToRunThere = during.every((registry) => {
       const unit = registry.claims.get(up.unit) === to ? toRunOn(to, registry.jobs.get(up.unit)) : undefined
-      return unit?.hash === up.hash && !lacksUnit(unit, (other) => registry.jobs.get(other)?.target === to)
+      return unit?.hash === up.hash && hasAllOn(to, unit, registry.jobs)
     })
     if (isToRunThere && !hasComeUp(view, { unit: up.unit, machine: to }, from, good.at)) return { up, to }
   }
@@ -127,3 +128,10 @@ const placedOn = timelinesOf('unit.placed', ({ machine }) => machine)
 
 const toRunOn = (id: MachineId, job: Job | undefined): Unit | undefined =>
   job && isToHavePlace(job) && job.target === id && job.targetState === 'launched' ? job.unit : undefined
+
+/** All that it needs is to be there. A unit that is unloaded keeps its machine until an engine takes it away. */
+const hasAllOn = (id: MachineId, unit: Unit, jobs: Snapshot['jobs']): boolean =>
+  !lacksUnit(unit, (name) => {
+    const { target, targetState = 'inactive' } = jobs.get(name) ?? {}
+    return target === id && targetState !== 'inactive'
+  })
