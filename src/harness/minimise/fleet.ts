@@ -74,9 +74,7 @@ export function plainUnits(search: Search): void {
     called(text).replaceAll(INSTANCE, (name) => String(instances.indexOf(name) + 1 || name))
   ;[single, numbered, called].some((by) => search.try(renaming(best, by)))
   eachStep(search, (step) =>
-    'file' in step && step.file !== undefined
-      ? [PLAIN_FILE, ...plainerFiles(step.file)].map((file) => ({ ...step, file }))
-      : [],
+    bringsUnit(step) ? [PLAIN_FILE, ...plainerFiles(step.file)].map((file) => ({ ...step, file })) : [],
   )
 }
 

@@ -13,6 +13,7 @@ import type { Snapshot } from '../../fleet/snapshot.ts'
 import type { Topology } from '../../machine/topology.ts'
 import { toldBy } from '../history/told-by.ts'
 import { readByJudge } from '../rules/requirements.ts'
+import { sharedIdsIn } from './registry-history.ts'
 import { ShownUnits } from './shown-units.ts'
 import { UnitProcesses } from './unit-processes.ts'
 import { type Mismatch, type Truth, UnitRecords } from './unit-records.ts'
@@ -50,16 +51,15 @@ export class FleetState {
   readonly #records = new UnitRecords()
 
   /** @param registry replays the store's writes; a caller that knows the registry already passes its own */
-  constructor({ machines }: Topology, registry: Registry = new RegistryReplay(readByJudge)) {
+  constructor(topology: Topology, registry: Registry = new RegistryReplay(readByJudge)) {
     this.#registry = registry
     this.#hosts = new Map(
-      machines.flatMap(({ id, fleet }) =>
+      topology.machines.flatMap(({ id, fleet }) =>
         fleet ? [[id, { id: fleet.id ?? id, engine: fleet.engine !== false }]] : [],
       ),
     )
     this.#places = [...this.#hosts]
-    const byId = Map.groupBy(this.#hosts.values(), ({ id }) => id)
-    this.#sharedIds = new Set([...byId].flatMap(([id, hosts]) => (hosts.length > 1 ? [id] : [])))
+    this.#sharedIds = sharedIdsIn(topology)
     this.#processes = new UnitProcesses((machine) => this.#hosts.get(machine)?.id)
   }
 

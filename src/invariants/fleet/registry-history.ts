@@ -4,7 +4,7 @@ import { PREFIX } from '../../fleet/registry/keys.ts'
 import type { Snapshot } from '../../fleet/snapshot.ts'
 import type { Unit } from '../../fleet/unit.ts'
 import type { MachineId } from '../../history/event.ts'
-import { machineOf } from '../../machine/topology.ts'
+import { machineOf, type Topology } from '../../machine/topology.ts'
 import { isCalm } from '../history/calm.ts'
 import { memoised } from '../history/memo.ts'
 import { RegistryVersions } from './registry-version.ts'
@@ -84,14 +84,16 @@ export function fleetIdOf({ topology }: Pick<View, 'topology'>, machine: Machine
 }
 
 /** The ids under which more than one machine is registered. */
-const sharedIds: (view: View) => ReadonlySet<MachineId> = memoised((view) => {
+export function sharedIdsIn(topology: Topology): ReadonlySet<MachineId> {
   const [once, more] = [new Set<MachineId>(), new Set<MachineId>()]
-  for (const machine of view.topology.machines) {
-    const id = fleetIdOf(view, machine.id)
+  for (const machine of topology.machines) {
+    const id = fleetIdOf({ topology }, machine.id)
     if (id !== undefined) (once.has(id) ? more : once).add(id)
   }
   return more
-})
+}
+
+const sharedIds = memoised(({ topology }) => sharedIdsIn(topology))
 
 /** Whether another machine is registered under the same id: only one of them can be. */
 export const sharesId = (view: View, machine: MachineId): boolean => sharedIds(view).has(fleetIdOf(view, machine) ?? '')

@@ -1,5 +1,5 @@
-// When nothing disturbed the cluster: no fault was in force nor a call that it had held up on its way, every machine ran and had processors to run on, and the store had
-// its members and a leader.
+// When nothing disturbed the cluster: no fault was in force nor a call that it had held up on its way, every machine ran and had
+// processors to run on, and the store had its members and a leader.
 // What fails then fails by itself, and what takes long then dawdles.
 
 import type { EventOf } from '../../history/event.ts'
