@@ -50,6 +50,14 @@ export const unit = (about: readonly string[], ...lines: readonly string[]): str
 /** It runs until it is stopped, and does not mind how. */
 export const SLEEPS = 'ExecStart=/bin/sleep infinity'
 
+/** A command that takes CLEARLY_MS. No test counts on seeing it at work: a busy machine may look too late. */
+export const BRIEFLY = `/bin/sleep ${CLEARLY_MS / 1_000}`
+
+/** A command that holds its unit in one state until the test is over, if the unit has PATIENT too. */
+export const ENDLESSLY = '/bin/sleep infinity'
+
+export const PATIENT = 'TimeoutSec=600'
+
 /** Such as `active/running`; `gone`: its file is not there. */
 export type Shown = string
 
@@ -126,14 +134,26 @@ export class Trial {
     return state ? `${state.active}/${state.sub}` : 'gone'
   }
 
-  /** Waits until a unit shows this. @returns how long that took, in milliseconds. @throws Error when it does not come */
-  reaches(name: UnitName, shown: Shown, withinMs = AMPLE_MS): Promise<number> {
+  /** Waits until a unit shows this. @throws Error when it does not come */
+  reaches(name: UnitName, shown: Shown, withinMs = AMPLE_MS): Promise<void> {
     return this.until(`${name} is to be ${shown}`, () => this.shown(name) === shown, withinMs)
   }
 
-  /** Waits for what units show. @returns how long that took. @throws Error when it does not come */
-  until(what: string, condition: () => boolean, withinMs = AMPLE_MS): Promise<number> {
+  /** Waits for what units show. @throws Error when it does not come */
+  until(what: string, condition: () => boolean, withinMs = AMPLE_MS): Promise<void> {
     return this.machine.run(this.#until(what, condition, withinMs))
+  }
+
+  /** Milliseconds from before an order until its unit shows this: a busy machine makes them more, never fewer. */
+  async takes(order: 'start' | 'stop' | 'unload', name: UnitName, shown: Shown, of = name): Promise<number> {
+    const from = await this.now()
+    good(await this[order](name))
+    await this.reaches(of, shown)
+    return (await this.now()) - from
+  }
+
+  now(): Promise<number> {
+    return this.machine.run(time())
   }
 
   pass(ms: number): Promise<void> {
@@ -162,11 +182,11 @@ export class Trial {
     await this.machine.run(this.#manager.allow(new Set(), () => Infinity))
   }
 
-  *#until(what: string, condition: () => boolean, withinMs: number): Program<number> {
+  *#until(what: string, condition: () => boolean, withinMs: number): Program<void> {
     const from = yield* now()
     for (;;) {
       const tookMs = (yield* now()) - from
-      if (condition()) return tookMs
+      if (condition()) return
       if (tookMs >= withinMs) throw new Error(`${what}, and it is not so: ${this.#all()}`)
       yield* receive(this.#changes, withinMs - tookMs)
     }
@@ -179,6 +199,10 @@ export class Trial {
 
 /** How often a test looks whether an app answers, in milliseconds: no event tells it. */
 const LOOK_AGAIN_MS = 50
+
+function* time(): Program<number> {
+  return yield* now()
+}
 
 function* passed(ms: number): Program<void> {
   yield* sleep(ms)

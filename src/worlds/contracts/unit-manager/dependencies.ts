@@ -1,7 +1,7 @@
 // What is promised of units that name each other.
 
 import { expect } from '@jest/globals'
-import { CLEARLY_MS, promise, service, SLEEPS, unit, type UnitMachine } from './bench.ts'
+import { BRIEFLY, CLEARLY_MS, ENDLESSLY, PATIENT, promise, service, SLEEPS, unit, type UnitMachine } from './bench.ts'
 
 const RUNS = 'active/running'
 const DEAD = 'inactive/dead'
@@ -11,7 +11,7 @@ export function dependencyPromises(machine: () => UnitMachine): void {
     const [a, b, c, d] = [on.name('a.service'), on.name('b.service'), on.name('c.service'), on.name('d.target')]
     await on.put({
       [a]: unit([`Requires=${b} ${d}`, `Wants=${c} ${on.name('none.service')}`, `After=${b}`], SLEEPS),
-      [b]: service('Type=oneshot', 'RemainAfterExit=yes', `ExecStart=/bin/sleep ${CLEARLY_MS / 1_000}`),
+      [b]: service('Type=oneshot', PATIENT, `ExecStart=${ENDLESSLY}`),
       [c]: service(SLEEPS),
       [d]: '[Unit]\nDescription=d\n',
     })
@@ -21,7 +21,15 @@ export function dependencyPromises(machine: () => UnitMachine): void {
       return [b, c, d].map((name) => on.shown(name)).join() === ['activating/start', RUNS, 'active/active'].join()
     })
     expect(on.shown(a)).toBe(DEAD)
-    await on.reaches(a, RUNS)
+  })
+
+  promise('a unit starts once the one has started that comes first', machine, async (on) => {
+    const [a, b] = [on.name('a.service'), on.name('b.service')]
+    await on.put({
+      [a]: unit([`Requires=${b}`, `Wants=${on.name('none.service')}`, `After=${b}`], SLEEPS),
+      [b]: service('Type=oneshot', 'RemainAfterExit=yes', `ExecStart=${BRIEFLY}`),
+    })
+    expect(await on.takes('start', a, RUNS)).toBeGreaterThanOrEqual(CLEARLY_MS)
     expect(on.shown(b)).toBe('active/exited')
   })
 

@@ -2,7 +2,19 @@
 
 import { expect } from '@jest/globals'
 import { parseUnitFile } from '../../../fleet/unit-file/parse.ts'
-import { APP_PORT, CLEARLY_MS, promise, service, SLEEPS, unit, type UnitMachine } from './bench.ts'
+import {
+  APP_PORT,
+  BRIEFLY,
+  CLEARLY_MS,
+  ENDLESSLY,
+  PATIENT,
+  promise,
+  service,
+  SLEEPS,
+  type Trial,
+  unit,
+  type UnitMachine,
+} from './bench.ts'
 
 export function filePromises(machine: () => UnitMachine): void {
   promise('a unit is loaded, started, stopped and unloaded', machine, async (on) => {
@@ -57,23 +69,23 @@ export function filePromises(machine: () => UnitMachine): void {
   })
 
   promise('a unit that is unloaded is there until it has stopped', machine, async (on) => {
-    const a = on.name('a.service')
-    await on.launch(a, service(SLEEPS, `ExecStop=/bin/sleep ${CLEARLY_MS / 1_000}`))
-    await on.reaches(a, 'active/running')
-    await on.unload(a)
-    expect(on.unit(a)).toMatchObject({ alive: true })
-    expect(await on.reaches(a, 'gone')).toBeGreaterThan(CLEARLY_MS / 2)
+    const [held, brief] = await slowToStop(on)
+    await on.unload(held)
+    expect(await on.takes('unload', brief, 'gone')).toBeGreaterThanOrEqual(CLEARLY_MS)
+    expect(on.unit(held)).toMatchObject({ alive: true })
   })
 
   promise('one that is loaded again meanwhile waits for the end of the one before', machine, async (on) => {
-    const a = on.name('a.service')
-    await on.launch(a, service(SLEEPS, `ExecStop=/bin/sleep ${CLEARLY_MS / 1_000}`))
-    await on.reaches(a, 'active/running')
-    const old = on.unit(a)?.hash
-    await on.unload(a)
-    await on.launch(a, service('ExecStart=/bin/sleep 1000'))
-    expect(on.unit(a)?.hash).toBe(old)
-    await on.until('the new one is to run', () => on.unit(a)?.hash !== old && on.shown(a) === 'active/running')
+    const [held, brief] = await slowToStop(on)
+    const [oldHeld, oldBrief] = [on.unit(held)?.hash, on.unit(brief)?.hash]
+    for (const name of [held, brief]) {
+      await on.unload(name)
+      await on.launch(name, service('ExecStart=/bin/sleep 1000'))
+    }
+    await on.until('the new one is to run', () => {
+      return on.unit(brief)?.hash !== oldBrief && on.shown(brief) === 'active/running'
+    })
+    expect(on.unit(held)?.hash).toBe(oldHeld)
   })
 
   promise('what systemd does not know or cannot read is passed over', machine, async (on) => {
@@ -103,4 +115,13 @@ export function filePromises(machine: () => UnitMachine): void {
       expect([kind, on.unit(name)?.state]).toEqual(['fail', { load: 'bad-setting', active: 'inactive', sub: 'dead' }])
     }
   })
+}
+
+/** Two units that run: one whose stop does not end, and one whose stop takes a while. */
+async function slowToStop(on: Trial): Promise<readonly [held: string, brief: string]> {
+  const [held, brief] = [on.name('held.service'), on.name('brief.service')]
+  await on.launch(held, service(SLEEPS, PATIENT, `ExecStop=${ENDLESSLY}`))
+  await on.launch(brief, service(SLEEPS, `ExecStop=${BRIEFLY}`))
+  for (const name of [held, brief]) await on.reaches(name, 'active/running')
+  return [held, brief]
 }

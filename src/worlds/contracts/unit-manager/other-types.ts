@@ -1,7 +1,7 @@
 // What is promised of units that are no services: most of them start one.
 
 import { expect } from '@jest/globals'
-import { CLEARLY_MS, promise, service, SLEEPS, type UnitMachine } from './bench.ts'
+import { BRIEFLY, promise, service, SLEEPS, type UnitMachine } from './bench.ts'
 
 const timer = (...lines: readonly string[]): string => ['[Timer]', 'AccuracySec=1ms', ...lines, ''].join('\n')
 
@@ -9,16 +9,19 @@ export function otherTypePromises(machine: () => UnitMachine): void {
   promise('a timer starts the service of its name, once or again and again', machine, async (on) => {
     const [once, timerOnce] = [on.name('once.service'), on.name('once.timer')]
     const [often, timerOften] = [on.name('often.service'), on.name('often.timer')]
+    const [late, timerLate] = [on.name('late.service'), on.name('late.timer')]
     await on.put({
+      [late]: service(SLEEPS),
+      [timerLate]: timer('OnActiveSec=1h'),
       [once]: service(SLEEPS),
       [timerOnce]: timer('OnActiveSec=1'),
-      [often]: service('Type=oneshot', `ExecStart=/bin/sleep ${CLEARLY_MS / 1_000}`),
+      [often]: service('Type=oneshot', `ExecStart=${BRIEFLY}`),
       [timerOften]: timer('OnActiveSec=100ms', 'OnUnitInactiveSec=1'),
     })
-    for (const name of [timerOnce, timerOften]) await on.start(name)
-    await on.reaches(timerOnce, 'active/waiting')
-    expect(on.shown(once)).toBe('inactive/dead')
-    await on.reaches(once, 'active/running')
+    for (const name of [timerLate, timerOften]) await on.start(name)
+    expect(await on.takes('start', timerOnce, 'active/running', once)).toBeGreaterThanOrEqual(1_000)
+    await on.reaches(timerLate, 'active/waiting')
+    expect(on.shown(late)).toBe('inactive/dead')
     for (let i = 0; i < 2; i++) {
       await on.reaches(often, 'activating/start')
       await on.reaches(often, 'inactive/dead')

@@ -1,9 +1,7 @@
 // What is promised of a service's start, up to its end by itself.
 
 import { expect } from '@jest/globals'
-import { APP_PORT, CLEARLY_MS, promise, service, SLEEPS, type UnitMachine } from './bench.ts'
-
-const BRIEFLY = `/bin/sleep ${CLEARLY_MS / 1_000}`
+import { APP_PORT, BRIEFLY, CLEARLY_MS, PATIENT, promise, service, SLEEPS, type UnitMachine } from './bench.ts'
 
 export function startPromises(machine: () => UnitMachine): void {
   promise('a service that ends well is dead, one that does not has failed', machine, async (on) => {
@@ -27,9 +25,9 @@ export function startPromises(machine: () => UnitMachine): void {
 
   promise('the commands of a oneshot run one after the other, until one fails', machine, async (on) => {
     const [all, some] = [on.name('all.service'), on.name('some.service')]
-    await on.launch(all, service('Type=oneshot', `ExecStart=${BRIEFLY}`, `ExecStart=${BRIEFLY}`))
-    await on.reaches(all, 'activating/start')
-    expect(await on.reaches(all, 'inactive/dead')).toBeGreaterThan(1.5 * CLEARLY_MS)
+    const twice = [`ExecStart=${BRIEFLY}`, `ExecStart=${BRIEFLY}`]
+    await on.put({ [all]: service('Type=oneshot', 'RemainAfterExit=yes', ...twice) })
+    expect(await on.takes('start', all, 'active/exited')).toBeGreaterThanOrEqual(2 * CLEARLY_MS)
     await on.launch(some, service('Type=oneshot', 'ExecStart=/bin/false', 'ExecStart=/bin/sleep infinity'))
     await on.reaches(some, 'failed/failed')
   })
@@ -48,9 +46,11 @@ export function startPromises(machine: () => UnitMachine): void {
 
   promise('a start that takes too long has failed', machine, async (on) => {
     const [command, silent] = [on.name('command.service'), on.name('silent.service')]
+    const patient = on.name('patient.service')
     await on.launch(command, service('TimeoutStartSec=1', 'ExecStartPre=/bin/sleep infinity', SLEEPS))
     await on.launch(silent, service('TimeoutStartSec=1', 'Type=notify', SLEEPS))
-    await on.reaches(silent, 'activating/start')
+    await on.launch(patient, service(PATIENT, 'Type=notify', SLEEPS))
+    await on.reaches(patient, 'activating/start')
     for (const name of [command, silent]) await on.reaches(name, 'failed/failed')
     expect([await on.results(command), await on.results(silent)]).toEqual([['timeout'], ['timeout']])
   })

@@ -1,21 +1,32 @@
 // What is promised of a service's stop.
 
 import { expect } from '@jest/globals'
-import { now, type Program } from '../../../runtime/operation.ts'
-import { APP_PORT, CLEARLY_MS, promise, service, SLEEPS, STOP_TIMEOUT_MS, type UnitMachine } from './bench.ts'
+import {
+  APP_PORT,
+  BRIEFLY,
+  CLEARLY_MS,
+  ENDLESSLY,
+  PATIENT,
+  promise,
+  service,
+  SLEEPS,
+  STOP_TIMEOUT_MS,
+  type UnitMachine,
+} from './bench.ts'
 
 const SERVES = `ExecStart=/usr/bin/app --port ${APP_PORT}`
 
 export function stopPromises(machine: () => UnitMachine): void {
   promise('what a service has to do at its end is done', machine, async (on) => {
     const a = on.name('a.service')
-    const briefly = `/bin/sleep ${CLEARLY_MS / 1_000}`
-    await on.launch(a, service(SLEEPS, `ExecStop=${briefly}`, `ExecStopPost=${briefly}`))
-    await on.reaches(a, 'active/running')
-    await on.stop(a)
-    await on.reaches(a, 'deactivating/stop')
-    await on.reaches(a, 'deactivating/stop-post')
-    expect(await on.reaches(a, 'inactive/dead')).toBeGreaterThan(CLEARLY_MS / 2)
+    const [first, last] = [on.name('first.service'), on.name('last.service')]
+    await on.launch(a, service(SLEEPS, `ExecStop=${BRIEFLY}`, `ExecStopPost=${BRIEFLY}`))
+    await on.launch(first, service(SLEEPS, PATIENT, `ExecStop=${ENDLESSLY}`))
+    await on.launch(last, service(SLEEPS, PATIENT, `ExecStop=${BRIEFLY}`, `ExecStopPost=${ENDLESSLY}`))
+    for (const name of [a, first, last]) await on.reaches(name, 'active/running')
+    await on.takes('stop', first, 'deactivating/stop')
+    expect(await on.takes('stop', last, 'deactivating/stop-post')).toBeGreaterThanOrEqual(CLEARLY_MS)
+    expect(await on.takes('stop', a, 'inactive/dead')).toBeGreaterThanOrEqual(2 * CLEARLY_MS)
   })
 
   promise('one that does not end in its time is killed, and has failed', machine, async (on) => {
@@ -23,12 +34,11 @@ export function stopPromises(machine: () => UnitMachine): void {
     await on.launch(said, service(`${SERVES} --ignore-term`, 'TimeoutStopSec=1'))
     await on.serves(true)
     await on.stop(said)
-    expect(await on.reaches(said, 'failed/failed')).toBeLessThan(STOP_TIMEOUT_MS)
+    await on.reaches(said, 'failed/failed', STOP_TIMEOUT_MS)
     expect(await on.results(said)).toEqual(['timeout'])
     await on.launch(unsaid, service(`${SERVES} --ignore-term`))
     await on.serves(true)
-    await on.stop(unsaid)
-    expect(await on.reaches(unsaid, 'failed/failed')).toBeGreaterThan(STOP_TIMEOUT_MS / 2)
+    expect(await on.takes('stop', unsaid, 'failed/failed')).toBeGreaterThanOrEqual(STOP_TIMEOUT_MS)
   })
 
   promise('another signal may end it', machine, async (on) => {
@@ -64,10 +74,10 @@ export function stopPromises(machine: () => UnitMachine): void {
     await on.launch(free, service(SLEEPS))
     await on.launch(fenced, service(`${SERVES} --ignore-term`, 'Restart=always', 'ExecStop=/bin/sleep infinity'))
     await on.serves(true)
-    const until = (await on.machine.run(time())) + CLEARLY_MS
+    const until = (await on.now()) + CLEARLY_MS
     await on.machine.run(on.machine.manager.allow(new Set([fenced]), () => until))
     await on.until('it is to be killed', () => on.unit(fenced)?.alive === false)
-    expect(await on.machine.run(time())).toBeGreaterThanOrEqual(until)
+    expect(await on.now()).toBeGreaterThanOrEqual(until)
     await on.serves(false)
     expect([(await on.start(fenced)).kind, on.shown(free)]).toEqual(['fail', 'active/running'])
   })
@@ -78,7 +88,7 @@ export function stopPromises(machine: () => UnitMachine): void {
     for (const name of [timer, target]) await on.start(name)
     await on.reaches(timer, 'active/waiting')
     await on.reaches(target, 'active/active')
-    const until = (await on.machine.run(time())) + CLEARLY_MS
+    const until = (await on.now()) + CLEARLY_MS
     await on.machine.run(on.machine.manager.allow(new Set([timer, target]), () => until))
     for (const name of [timer, target]) await on.reaches(name, 'inactive/dead')
   })
@@ -87,14 +97,10 @@ export function stopPromises(machine: () => UnitMachine): void {
     const a = on.name('a.service')
     await on.launch(a, service(SLEEPS))
     await on.reaches(a, 'active/running')
-    let until = (await on.machine.run(time())) + CLEARLY_MS
+    let until = (await on.now()) + STOP_TIMEOUT_MS // it is not over before it has grown, on a busy machine either
     await on.machine.run(on.machine.manager.allow(new Set([a]), () => until))
     until += 600_000
-    await on.pass(2 * CLEARLY_MS)
+    await on.pass(STOP_TIMEOUT_MS + CLEARLY_MS)
     expect(on.shown(a)).toBe('active/running')
   })
-}
-
-function* time(): Program<number> {
-  return yield* now()
 }
