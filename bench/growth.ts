@@ -12,7 +12,7 @@ import type { Schedule, Step } from '../src/schedule/schedule.ts'
 import { simWorld } from '../src/worlds/sim/sim-world.ts'
 import { type Row, row } from './row.ts'
 
-const UNITS = Number(process.env.N ?? 1000)
+const UNITS = 1_000
 const STEPS = 10_000
 const A_STEP_MS = 500
 

@@ -71,8 +71,7 @@ whereGoIs("CoreOS's own fleetctl", () => {
 
   test('submits, starts, shows, stops, unloads and destroys units', async () => {
     expect(await run('submit', UNIT)).toEqual(done('Unit my-app@.service inactive'))
-    const started = await run('start', 'my-app@1', 'my-app@2')
-    expect(started.status).toBe(0)
+    expect(await run('start', 'my-app@1', 'my-app@2')).toMatchObject({ status: 0, err: expect.any(String) })
     expect(await run('list-units', '--fields=unit,machine,active,sub')).toEqual(
       done(
         'UNIT MACHINE ACTIVE SUB',
