@@ -11,7 +11,7 @@ import { simWorld } from '../src/worlds/sim/sim-world.ts'
 import { awaitEvent } from '../src/worlds/world.ts'
 import { type Row, row } from './row.ts'
 
-const MACHINES = Number(process.env.N ?? 1000)
+const MACHINES = 1_000
 const UNITS = 2 * MACHINES
 const AN_HOUR = 3_600_000
 /** Requests under way at the same time. */

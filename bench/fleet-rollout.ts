@@ -11,7 +11,7 @@ import type { Schedule } from '../src/schedule/schedule.ts'
 import { simWorld } from '../src/worlds/sim/sim-world.ts'
 import { type Row, row } from './row.ts'
 
-const MACHINES = Number(process.env.N ?? 1000)
+const MACHINES = 1_000
 const AT_ONCE = 50
 const A_MINUTE = 60_000
 const AN_HOUR = 60 * A_MINUTE
@@ -42,7 +42,7 @@ const schedule: Schedule = {
   ],
 }
 
-const RUNS = Number(process.env.RUNS ?? 3)
+const RUNS = 3
 
 export function* fleetRows(): Generator<Row> {
   const seconds: number[] = []

@@ -15,7 +15,7 @@ import { simWorld } from '../src/worlds/sim/sim-world.ts'
 import { type Row, row } from './row.ts'
 
 /** Each is some 100 kB of history. */
-const ROUNDS = Number(process.env.N ?? 500)
+const ROUNDS = 500
 const A_ROUND_MS = 60_000
 const WORKERS = 8
 const UNITS = 80
