@@ -28,11 +28,14 @@ export function judgeAtEnd(view: View, judge: (settling: Settling) => Counted): 
 }
 
 /** The event since which something has been so of the fleet, without a break, up to the end; undefined: it is not so. */
-export function eventSince({ topology, events }: View, isSo: (state: FleetState) => boolean): Event | undefined {
+export function eventSince(
+  { topology, events }: View,
+  isSo: (state: FleetState, event: Event) => boolean,
+): Event | undefined {
   const state = new FleetState(topology)
   let since: Event | undefined
   for (const event of events) {
-    if (state.see(event)) since = isSo(state) ? (since ?? event) : undefined
+    if (state.see(event)) since = isSo(state, event) ? (since ?? event) : undefined
   }
   return since
 }

@@ -1,5 +1,5 @@
 import { nameInfo } from '../../fleet/unit-file/names.ts'
-import type { MachineId } from '../../history/event.ts'
+import type { Event, MachineId } from '../../history/event.ts'
 import { eventSince, fleetAtEnd, judgeAtEnd } from './fleet-at-end.ts'
 import { FleetState } from './fleet-state.ts'
 import { held, type Invariant, undecided, violated } from '../invariant.ts'
@@ -24,26 +24,26 @@ export const fleetSettles: Invariant = {
   judge: (view) =>
     judgeAtEnd(view, ({ settle, judged }) => {
       const gone = goneAtEnd(view)
-      const isLost = (machine: MachineId): boolean => gone.has(machine)
-      if (fleetAtEnd(view).firstPending(isLost) === undefined) {
+      if (fleetAtEnd(view).firstPending((machine) => gone.has(machine)) === undefined) {
         const wrong = plainlyWrong(view, { settle, judged })
         return wrong === undefined
           ? held(placeable(view))
           : violated({ says: `${wrong}, though nothing more was to happen.`, at: judged.at, events: [judged.id] })
       }
-      const { pending, busySince } = pendingFrom(view, settle.at, isLost)
+      const { pending, busySince } = pendingFrom(view, settle.at, gone)
       const [oldest] = [...pending].toSorted((a, b) => a[1] - b[1])
       if (oldest === undefined) return held(placeable(view))
       const [why, since] = oldest
+      const lostAt = ({ at }: Event) => lostBy(gone, at)
       const so = (at: number): string => `${why}, and that has been so since ${clock(at)}`
       const atLeastMs = toleratedMs(view)
       if (judged.at - since >= atLeastMs) {
-        const begun = eventSince(view, (state) => [...state.pendingWork(isLost)].some((each) => each === why)) ?? judged
+        const begun = eventSince(view, (state, event) => [...state.pendingWork(lostAt(event))].includes(why)) ?? judged
         return violated({ says: `${so(begun.at)}.`, at: judged.at, events: [begun.id] })
       }
       const hadAll = judged.at - settle.at >= Math.max(view.tuning.settleMs - 1, atLeastMs)
       if (busySince > settle.at || !hadAll) return undecided(so(since))
-      const begun = eventSince(view, (state) => state.firstPending(isLost) !== undefined) ?? judged
+      const begun = eventSince(view, (state, event) => state.firstPending(lostAt(event)) !== undefined) ?? judged
       const says = `${so(since)}; units had not come to rest once since the last fault was mended at ${clock(settle.at)}.`
       return violated({ says, at: judged.at, events: [begun.id] })
     }),
@@ -68,25 +68,35 @@ interface PendingWork {
 }
 
 /** What is pending at the end, and since when, looking back no further than `from`. */
-function pendingFrom(view: View, from: number, isLost: (machine: MachineId) => boolean): PendingWork {
+function pendingFrom(view: View, from: number, gone: Gone): PendingWork {
   const state = new FleetState(view.topology)
   const begins = view.events.findIndex(({ at }) => at >= from)
   for (const event of view.events.slice(0, begins)) state.see(event)
-  let pending = new Map([...state.pendingWork(isLost)].map((why) => [why, from]))
+  let pending = new Map([...state.pendingWork(lostBy(gone, from))].map((why) => [why, from]))
   let busySince = from
   for (const event of view.events.slice(begins)) {
-    if (!state.see(event)) continue
+    if (!state.see(event) && event.kind !== 'machine.off') continue
     if (pending.size === 0) busySince = event.at
-    pending = new Map([...state.pendingWork(isLost)].map((why) => [why, pending.get(why) ?? event.at]))
+    pending = new Map([...state.pendingWork(lostBy(gone, event.at))].map((why) => [why, pending.get(why) ?? event.at]))
   }
   return { pending, busySince }
 }
 
-/** Off, and not about to come back: they stand by, the schedule took them for good, or there is nothing that they could boot. */
-function goneAtEnd(view: View): ReadonlySet<MachineId> {
-  const gone = new Set<MachineId>(view.topology.machines.flatMap(({ id, spare }) => (spare === true ? [id] : [])))
+/** The machines that are off at the end, and since when. */
+type Gone = ReadonlyMap<MachineId, number>
+
+/** One that went off at the last moment, as for a reboot, was rightly in the registry until then. */
+const lostBy =
+  (gone: Gone, at: number) =>
+  (machine: MachineId): boolean =>
+    (gone.get(machine) ?? Infinity) <= at
+
+function goneAtEnd(view: View): Gone {
+  const gone = new Map(
+    view.topology.machines.flatMap(({ id, spare }) => (spare === true ? [[id, 0] as [MachineId, number]] : [])),
+  )
   for (const event of eventsAmong(view, 'machine.off', 'machine.on')) {
-    if (event.kind === 'machine.off') gone.add(event.machine)
+    if (event.kind === 'machine.off') gone.set(event.machine, event.at)
     else gone.delete(event.machine)
   }
   return gone

@@ -66,13 +66,16 @@ const versionsBetween = (view: View, from: number, until: number): RegistryVersi
 function isWantedThroughout(known: RegistryVersions, stop: Stop): boolean {
   let isWanted = false
   let isUnwantedLater = false
+  let isUncalledLater = false
   let later: Pick<Snapshot, 'jobs' | 'machines'> | undefined
   let wanted: Wanted = 'absent'
   for (const { snapshot, at } of known.backwards()) {
     // most transactions are about the states of units, and change neither
     if (later?.jobs !== snapshot.jobs || later.machines !== snapshot.machines) wanted = wantedOn(snapshot, stop)
     later = snapshot
-    if (wanted === 'no') isUnwantedLater = true
+    if (wanted === 'on call' && isUncalledLater && at <= stop.at) return false
+    if (wanted === 'no') isUncalledLater = true
+    if (wanted === 'no' || wanted === 'on call') isUnwantedLater = true
     else if (wanted === 'yes' && isUnwantedLater) return false
     else if (wanted === 'yes' && at <= stop.at) isWanted = true
   }
@@ -83,12 +86,11 @@ function isWantedThroughout(known: RegistryVersions, stop: Stop): boolean {
  * Whether it was only to be loaded for as long as it ran, and a unit that was to run may have had it started. A machine that
  * was behind may have started it by what had been said before, and then has to stop it.
  */
-function isOnCallThroughout(view: View, { up, unit, machine, hash, at }: Stop): boolean {
+function isOnCallThroughout(view: View, stop: Stop): boolean {
+  const { up, unit, at } = stop
   let isOnCall = false
   for (const { snapshot } of versionsBetween(view, up.at, at)) {
-    const job = snapshot.jobs.get(unit)
-    if (job?.targetState !== 'loaded' || job.unit?.hash !== hash) return false
-    isOnCall = onCall(desiredOn(snapshot, machine).units).has(unit)
+    isOnCall = wantedOn(snapshot, stop) === 'on call'
     if (!isOnCall) return false
   }
   const before = versionsDuring(view, up.at - behindMs(view), up.at)
@@ -98,13 +100,18 @@ function isOnCallThroughout(view: View, { up, unit, machine, hash, at }: Stop): 
 /** systemd itself ends what has run for long enough. */
 const hasLimit = ({ options }: Unit): boolean => options.some(({ name }) => name === 'RuntimeMaxSec')
 
-/** Absent: the machine is not in the registry, and so nothing there is about it. */
-type Wanted = 'yes' | 'no' | 'absent'
+/**
+ * On call: it is only to be loaded, and one that is to run has systemd start it. Absent: the machine is not in the registry, and so
+ * nothing there is about it.
+ */
+type Wanted = 'yes' | 'on call' | 'no' | 'absent'
 
 function wantedOn(snapshot: Snapshot, { unit, machine, hash }: Stop): Wanted {
   if (!snapshot.machines.has(machine)) return 'absent'
   const job = snapshot.jobs.get(unit)
-  if (job?.targetState !== 'launched' || job.unit?.hash !== hash) return 'no'
+  if (job?.unit?.hash !== hash) return 'no'
+  if (job.targetState === 'loaded') return onCall(desiredOn(snapshot, machine).units).has(unit) ? 'on call' : 'no'
+  if (job.targetState !== 'launched') return 'no'
   // what the machine makes of all its units takes much longer to find out
   if (job.target !== machine && !job.unit.requirements.global) return 'no'
   return desiredOn(snapshot, machine).units.has(unit) ? 'yes' : 'no'
