@@ -14,6 +14,7 @@ import grantBlocks from './grant-blocks.ts'
 import onTopFirst from './on-top-first.ts'
 import checksStoredAnew from './checks-stored-anew.ts'
 import successesUnlogged from './successes-unlogged.ts'
+import unansweredWriteFailed from './unanswered-write-failed.ts'
 import unlisted from './unlisted.ts'
 import untriedCountsAsFailed from './untried-counts-as-failed.ts'
 import waitingTimedOut from './waiting-timed-out.ts'
@@ -292,6 +293,13 @@ export const seededUpdates: readonly SeededBug[] = [
     platform: onTopFirst,
     caughtBy: 'whole-slots-boot',
     seenIn: 'rauc/rauc #362: slots that are made bootable while they are being written',
+    atMostSteps: 5,
+  }),
+  ofUpdates({
+    platform: unansweredWriteFailed,
+    caughtBy: 'failed-not-booted',
+    seenIn: 'a time-out that is taken for a failure, the twin of one that is taken for success',
+    withinRuns: 3_000,
     atMostSteps: 5,
   }),
   ofUpdates({

@@ -22,6 +22,7 @@ import windowCheckedOnce from './window-checked-once.ts'
 import { seededFleet } from './index-fleet.ts'
 import { seededUpdates } from './index-updates.ts'
 import { type SeededBug, usually } from './seeded-bug.ts'
+import pollsWithoutPause from './polls-without-pause.ts'
 import readUnchecked from './read-unchecked.ts'
 import rebootsWithoutStore from './reboots-without-store.ts'
 import releasedAtStart from './released-at-start.ts'
@@ -83,6 +84,12 @@ export const seededBugs: readonly SeededBug[] = [
     platform: noBackOff,
     caughtBy: 'backs-off',
     seenIn: 'coreos/bugs #836, coreos/locksmith #13',
+    atMostSteps: 3,
+  }),
+  ofLocks({
+    platform: pollsWithoutPause,
+    caughtBy: 'no-busy-loop',
+    seenIn: 'coreos/bugs #836: a loop without a pause while etcd is away, here in another program',
     atMostSteps: 3,
   }),
   ofLocks({

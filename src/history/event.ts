@@ -78,6 +78,14 @@ export type MachineFact =
   | { readonly kind: 'reboot.asked'; readonly machine: MachineId; readonly by?: 'update engine' }
   /** A fault had a call of the machine end in `unknown`. `applied`: it was done all the same. */
   | { readonly kind: 'answer.lost'; readonly machine: MachineId; readonly call: string; readonly applied: boolean }
+  /** The machine has made the same call so many times, thirty a second or more. */
+  | {
+      readonly kind: 'call.repeated'
+      readonly machine: MachineId
+      readonly call: string
+      readonly times: number
+      readonly withinMs: number
+    }
   /** The machine begins a reboot that it decided on itself. `revision`: of the semaphore in which it saw itself hold. */
   | {
       readonly kind: 'reboot.started'

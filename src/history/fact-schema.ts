@@ -121,6 +121,7 @@ export const factSchema: z.ZodType<Fact> = z.discriminatedUnion('kind', [
   }),
   z.looseObject({ kind: z.literal('store.quorum'), has: z.boolean() }),
   z.looseObject({ kind: z.literal('answer.lost'), machine: id, call: z.string(), applied: z.boolean() }),
+  z.looseObject({ kind: z.literal('call.repeated'), machine: id, call: z.string(), times: count, withinMs: count }),
   z.looseObject({ kind: z.literal('machine.starved'), machine: id, waitedMs: count, ofMs: count }),
   z.looseObject({ kind: z.literal('machine.on'), machine: id, disk: z.literal('new').optional() }),
   z.looseObject({

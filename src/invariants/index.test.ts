@@ -30,6 +30,7 @@ const unitAsked = kind('unit.asked')
 /** What a case of each promise begins with. */
 const BEGINS_WITH: Readonly<Record<string, Is>> = {
   'no-crash': kind('boot.started'),
+  'no-busy-loop': kind('boot.started'),
   'never-all-rebooting': kind('reboot.started'),
   'etcd-quorum': kind('reboot.started'),
   'reboot-limit': kind('reboot.started'),
@@ -54,6 +55,7 @@ const BEGINS_WITH: Readonly<Record<string, Is>> = {
   'passive-slot-only': kind('slot.writing'),
   'good-boot-kept': kind('machine.off'),
   'installed-boots-next': kind('update.installed'),
+  'failed-not-booted': kind('update.failed'),
   'whole-slots-boot': kind('boot.slot'),
   'tries-kept': kind('slot.written'),
   'no-downgrade': kind('slot.written'),

@@ -17,6 +17,7 @@ import { destroyedLeavesNothing } from './fleet/destroyed-leaves-nothing.ts'
 import { deniedWithReason } from './updates/denied-with-reason.ts'
 import { downloadsBackOff } from './updates/downloads-back-off.ts'
 import { etcdQuorum } from './locks/etcd-quorum.ts'
+import { failedNotBooted } from './updates/failed-not-booted.ts'
 import { failedRolloutStopped } from './updates/failed-rollout-stopped.ts'
 import { failureHeard } from './updates/failure-heard.ts'
 import { failuresHonest } from './updates/failures-honest.ts'
@@ -43,6 +44,7 @@ import { machinesKnown } from './updates/machines-known.ts'
 import { movedWithReason } from './fleet/moved-with-reason.ts'
 import { memberServesFirst } from './locks/member-serves-first.ts'
 import { neverAllRebooting } from './locks/never-all-rebooting.ts'
+import { noBusyLoop } from './no-busy-loop.ts'
 import { noCrash } from './no-crash.ts'
 import { noDowngrade } from './updates/no-downgrade.ts'
 import { noMachineLost } from './updates/no-machine-lost.ts'
@@ -124,6 +126,7 @@ export const invariants: readonly Invariant[] = [
   passiveSlotOnly,
   goodBootKept,
   installedBootsNext,
+  failedNotBooted,
   wholeSlotsBoot,
   triesKept,
   noDowngrade,
@@ -192,5 +195,6 @@ export const invariants: readonly Invariant[] = [
   deniedWithReason,
   unitsAtOnce,
   writtenOnce,
+  noBusyLoop,
   putToTheTest,
 ]

@@ -50,6 +50,8 @@ function wordsFor(event: Event): string {
       return `${event.machine} is asked to reboot`
     case 'answer.lost':
       return `${event.machine} is not told ${event.applied ? 'that' : 'whether'} this was done${event.applied ? '' : ' (it was not)'}: ${event.call}`
+    case 'call.repeated':
+      return `${event.machine} has made the same call ${event.times} times within ${event.withinMs} ms: ${event.call}`
     case 'reboot.started':
       return `${event.machine} begins to reboot (${event.strategy}${event.revision === null ? ', without a lock' : `, lock seen at revision ${event.revision}`})`
     case 'boot.slot':

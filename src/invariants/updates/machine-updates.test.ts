@@ -209,6 +209,29 @@ describe('installed-boots-next', () => {
   })
 })
 
+describe('failed-not-booted', () => {
+  const failed = () => {
+    const story = offered().grant('m0', '2.0.0').writing('m0', 'b', '2.0.0').written('m0', 'b', '2.0.0')
+    story.tell('m0', { kind: 'update.failed', machine: 'm0', version: '2.0.0', code: 5, why: 'no answer' })
+    return story
+  }
+
+  test('is violated by a boot of what was said to have failed', () =>
+    breaks(
+      failed().reboot('m0').boot('m0', 'b', '2.0.0'),
+      'failed-not-booted',
+      /^m0 said at .* that its update to 2\.0\.0 had failed, and booted it from slot b at .*\.$/,
+    ))
+
+  test('holds where the old release boots, or the next try came through', () => {
+    const old = failed().reboot('m0').boot('m0', 'a', '1.0.0')
+    const again = failed().install('m0', '2.0.0').reboot('m0').boot('m0', 'b', '2.0.0')
+    for (const story of [old, again]) {
+      expect(about(story.judged(), 'failed-not-booted')).toEqual({ kind: 'holds', judged: 1 })
+    }
+  })
+})
+
 describe('tries-kept', () => {
   const reset = (story: Story) => {
     story.say('world', { kind: 'machine.off', machine: 'm0', why: 'reset' })

@@ -6,6 +6,7 @@ import { FLEETLOCK_PORT, type FleetLockPost } from '../../machine/fleetlock.ts'
 import { FIRMWARE_PORT, type Firmware } from '../../machine/firmware.ts'
 import { RELEASE_PORT, type ReleaseRequest } from '../../machine/release.ts'
 import { type Losses, losingPorts } from '../../machine/lost-answers.ts'
+import { countingPorts } from '../../machine/repeated-calls.ts'
 import { crash } from '../../machine/supervisor.ts'
 import { FLEETLOCK_HOST } from '../../machine/topology.ts'
 import type { Host, Port } from '../../runtime/host.ts'
@@ -49,36 +50,34 @@ export function machineHost(
   { slots, processes, losses }: MachineParts,
   power: PowerControl,
 ): Host {
-  const { cluster, recorder, seed, tuning } = context
+  const { cluster, recorder, seed, timers, tuning } = context
   const node: Node = `os:${id}`
   const source = recorder.source(`${id}.${boot}`)
   const own = (member: string) => (member === id ? 0 : 1)
   const members = context.members.toSorted((a, b) => own(a) - own(b))
   const wire = context.wire.port(node)
+  const record = (fact: Fact): void => source.record(fact)
+  const ports: Host['ports'] = {
+    [STORE_PORT]: cluster.client(node, new Endpoints(members), tuning.callTimeoutMs),
+    [WIRE_PORT]: wire,
+    [FLEETLOCK_PORT]: (posted, reply) => {
+      const body = posted as FleetLockPost & Json // the port is called through machine/fleetlock.ts alone
+      const withinMs = tuning.callTimeoutMs
+      wire({ kind: 'request', host: FLEETLOCK_HOST, service: FLEETLOCK_HOST, body, withinMs }, reply)
+    },
+    [FIRMWARE_PORT]: (request) => power.ask(request as Firmware), // called through machine/reboot.ts alone
+    ...(slots && {
+      [DISK_PORT]: slots.disk.port,
+      [UPDATES_PORT]: updatesPort(wire),
+      [RELEASE_PORT]: releasePort(slots, power, tuning.bootMs),
+    }),
+    ...(processes && { [PROCESS_PORT]: processes.port }),
+  }
   return {
     name: id,
     random: new RandomStream(seed, `os:${id}.${boot}`),
-    ports: losingPorts(
-      id,
-      {
-        [STORE_PORT]: cluster.client(node, new Endpoints(members), tuning.callTimeoutMs),
-        [WIRE_PORT]: wire,
-        [FLEETLOCK_PORT]: (posted, reply) => {
-          const body = posted as FleetLockPost & Json // the port is called through machine/fleetlock.ts alone
-          const withinMs = tuning.callTimeoutMs
-          wire({ kind: 'request', host: FLEETLOCK_HOST, service: FLEETLOCK_HOST, body, withinMs }, reply)
-        },
-        [FIRMWARE_PORT]: (request) => power.ask(request as Firmware), // called through machine/reboot.ts alone
-        ...(slots && {
-          [DISK_PORT]: slots.disk.port,
-          [UPDATES_PORT]: updatesPort(wire),
-          [RELEASE_PORT]: releasePort(slots, power, tuning.bootMs),
-        }),
-        ...(processes && { [PROCESS_PORT]: processes.port }),
-      },
-      { ...losses, record: (fact) => source.record(fact) },
-    ),
-    record: (fact) => source.record(fact as Fact), // programs record facts only: see history/event.ts
+    ports: countingPorts(id, losingPorts(id, ports, { ...losses, record }), { now: () => timers.now(), record }),
+    record: (fact) => record(fact as Fact), // programs record facts only: see history/event.ts
     crashed: (program, error) => source.record(crash(program, error)),
     frozen: false,
   }

@@ -10,6 +10,7 @@ import type { MachineContext } from '../../../machine/platform.ts'
 import { FIRMWARE_PORT, type Firmware } from '../../../machine/firmware.ts'
 import { losingPorts } from '../../../machine/lost-answers.ts'
 import { RELEASE_PORT } from '../../../machine/release.ts'
+import { countingPorts } from '../../../machine/repeated-calls.ts'
 import { crash } from '../../../machine/supervisor.ts'
 import { UPDATES_HOST } from '../../../machine/topology.ts'
 import type { Host, Port } from '../../../runtime/host.ts'
@@ -59,29 +60,26 @@ export interface MachineHostOptions {
 export function machineHost({ config, boot, kernel, record, release }: MachineHostOptions): Host {
   const { spec, tuning, seed } = config
   const losses = lossesOn(DISK, record)
+  const ports: Host['ports'] = {
+    [STORE_PORT]: storePort(kernel, config),
+    [WIRE_PORT]: new HttpWire({
+      kernel,
+      listen: { host: '0.0.0.0', port: WIRE_LISTEN_PORT },
+      urlOf: (machine) => `http://${machine}:${WIRE_LISTEN_PORT}`,
+      onFirstServed: {
+        [FLEET_SERVICE]: (ask) => openFleetHttp({ ask, listen: { host: '0.0.0.0', port: FLEET_API_PORT } }),
+      },
+    }).port,
+    [FLEETLOCK_PORT]: fleetLockPort(tuning.callTimeoutMs),
+    ...(config.locksmithd && { [LOCKSMITHD_PORT]: locksmithdPort({ config, record, losses }) }),
+    [FIRMWARE_PORT]: (request) => process.exit(statusOf(request as Firmware)), // called through machine/reboot.ts alone
+    ...(config.updates && { ...updating(config.updates), [RELEASE_PORT]: release }),
+    ...(config.units && { [PROCESS_PORT]: (_, reply) => reply.answer(queued()) }), // real processes need no other answer from it
+  }
   const host: Host = {
     name: spec.id,
     random: new RandomStream(seed, `os:${spec.id}.${boot}`),
-    ports: losingPorts(
-      spec.id,
-      {
-        [STORE_PORT]: storePort(kernel, config),
-        [WIRE_PORT]: new HttpWire({
-          kernel,
-          listen: { host: '0.0.0.0', port: WIRE_LISTEN_PORT },
-          urlOf: (machine) => `http://${machine}:${WIRE_LISTEN_PORT}`,
-          onFirstServed: {
-            [FLEET_SERVICE]: (ask) => openFleetHttp({ ask, listen: { host: '0.0.0.0', port: FLEET_API_PORT } }),
-          },
-        }).port,
-        [FLEETLOCK_PORT]: fleetLockPort(tuning.callTimeoutMs),
-        ...(config.locksmithd && { [LOCKSMITHD_PORT]: locksmithdPort({ config, record, losses }) }),
-        [FIRMWARE_PORT]: (request) => process.exit(statusOf(request as Firmware)), // called through machine/reboot.ts alone
-        ...(config.updates && { ...updating(config.updates), [RELEASE_PORT]: release }),
-        ...(config.units && { [PROCESS_PORT]: (_, reply) => reply.answer(queued()) }), // real processes need no other answer from it
-      },
-      losses,
-    ),
+    ports: countingPorts(spec.id, losingPorts(spec.id, ports, losses), { now: () => kernel.timers.now(), record }),
     record: (fact) => record(fact as Fact), // programs record facts only: see history/event.ts
     crashed: (program, error) => record(crash(program, error)),
     frozen: false,

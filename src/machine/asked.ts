@@ -1,0 +1,64 @@
+// What a machine's programs ask of the store, of servers and of the disk, in the words of a history.
+
+import { WIRE_PORT, type WireRequest } from '../runtime/wire.ts'
+import { STORE_PORT, type StoreEnvelope, type StoreRequest } from '../store/contract.ts'
+import { isReadOnly } from '../store/txn.ts'
+import { DISK_PORT, type DiskRequest, UPDATES_PORT, type UpdatesRequest } from '../updates/engine/ports.ts'
+import type { Calls } from './control.ts'
+import { FLEETLOCK_PORT, type FleetLockPost } from './fleetlock.ts'
+import { PROBE } from './store-room.ts'
+
+/** A call as a history tells it. */
+export interface Asked {
+  readonly calls: Calls
+  readonly words: string
+  /** The harness tries whether it is lost: see `try-call.ts`. Such a call does not count. */
+  readonly isProbe?: boolean
+}
+
+/** What is asked at each port, which is called through functions of its own alone; undefined: nothing that can be lost. */
+export const ASKED: Readonly<Record<string, (raw: unknown) => Asked | undefined>> = {
+  [STORE_PORT]: (raw) => askedOfStore((raw as StoreEnvelope).request),
+  [WIRE_PORT]: (raw) => {
+    const request = raw as WireRequest
+    if (request.kind !== 'request') return undefined
+    return { calls: 'requests', words: `${request.service} on ${request.host}`, isProbe: request.body === 'ping' }
+  },
+  [FLEETLOCK_PORT]: (raw) => ({ calls: 'requests', words: `POST ${(raw as FleetLockPost).path}` }),
+  [DISK_PORT]: (raw) => {
+    const request = raw as DiskRequest
+    if (request.kind !== 'write-file') return undefined
+    return { calls: 'disk', words: `write of the file ${request.file}`, isProbe: request.file === 'probe' }
+  },
+  [UPDATES_PORT]: (raw) => {
+    const request = raw as UpdatesRequest
+    return { calls: 'requests', words: request.kind === 'omaha' ? 'a message to the update server' : request.what }
+  },
+}
+
+function askedOfStore(request: StoreRequest): Asked | undefined {
+  switch (request.kind) {
+    case 'watch':
+    case 'cancel-watch':
+    case 'progress':
+    case 'lease-delegate':
+    case 'next-look':
+      return undefined
+    case 'range':
+      return { calls: 'reads', words: `range of ${request.key}`, isProbe: request.key === PROBE }
+    case 'lease-time-to-live':
+      return { calls: 'reads', words: request.kind }
+    case 'put':
+    case 'delete':
+      return { calls: 'writes', words: `${request.kind} of ${request.key}` }
+    case 'txn': {
+      const key = request.then[0]?.key ?? request.compares[0]?.key ?? ''
+      return { calls: isReadOnly(request) ? 'reads' : 'writes', words: `txn of ${key}`, isProbe: key === PROBE }
+    }
+    case 'compact':
+    case 'lease-grant':
+    case 'lease-revoke':
+    case 'lease-keep-alive':
+      return { calls: 'writes', words: request.kind }
+  }
+}
