@@ -2,13 +2,17 @@
 
 import { expect, test } from '@jest/globals'
 import fencedAtOnce from '../platforms/seeded-bugs/fenced-at-once.ts'
+import { FLEET } from '../src/fleet/fleetd.ts'
 import { judge, violatedBy } from '../src/harness/judge.ts'
 import { runTrialNow } from '../src/harness/trial.ts'
+import type { Platform } from '../src/machine/platform.ts'
 import { reference } from '../src/machine/reference.ts'
 import { REALISTIC } from '../src/machine/tuning.ts'
+import { Call, FirstOf, type Outcome, type Program, sleep } from '../src/runtime/operation.ts'
 import { cluster } from '../src/schedule/arbitrary.ts'
 import { fleetTimes } from '../src/schedule/fleet-arbitrary.ts'
 import type { Schedule } from '../src/schedule/schedule.ts'
+import type { StoreEnvelope } from '../src/store/contract.ts'
 import { simWorld } from '../src/worlds/sim/sim-world.ts'
 
 const ID = 'outages-ridden-out'
@@ -30,6 +34,54 @@ test('an outage of three seconds costs nothing, whenever between two keep-alives
   )
   expect(sound).toEqual([])
   expect(new Set(hasty)).toEqual(new Set([ID]))
+})
+
+/** It does not send a keep-alive again that has failed, and waits for the next but one. */
+const triesOnce: Platform = {
+  ...reference,
+  fleet: {
+    ...FLEET,
+    openSession(config, memory) {
+      const session = FLEET.openSession(config, memory)
+      const run = session.run.bind(session)
+      return Object.assign(session, { run: () => slowAfterFailure(run()) })
+    },
+  },
+}
+
+function* slowAfterFailure<T>(program: Program<T>): Program<T> {
+  for (let step = program.next(); ;) {
+    if (step.done === true) return step.value
+    const { value: operation } = step
+    if (operation instanceof FirstOf) {
+      const programs = Object.entries(operation.programs as Record<string, Program<unknown>>)
+      step = program.next(
+        yield new FirstOf(Object.fromEntries(programs.map(([name, one]) => [name, slowAfterFailure(one)]))),
+      )
+      continue
+    }
+    const answer = (yield operation) as Outcome<unknown> | undefined
+    const isKeepAlive =
+      operation instanceof Call && (operation.request as StoreEnvelope).request?.kind === 'lease-keep-alive'
+    if (isKeepAlive && answer?.kind !== 'ok') yield* sleep(20_000)
+    step = program.next(answer)
+  }
+}
+
+test('a keep-alive that was lost is sent again before the fence closes', () => {
+  const lost = { do: 'lose-answer', machine: 'm1', calls: 'writes', applied: false, forMs: 2_000 } as const
+  const schedules = Array.from({ length: 10 }, (_, second): Schedule => {
+    const { steps, ...setting } = cutOff(0, 1)
+    return {
+      ...setting,
+      steps: [steps[0]!, { when: { at: 60_000 + 1_000 * second }, ...lost }, { when: { at: 120_000 }, do: 'compact' }],
+    }
+  })
+  const [sound, slow] = [reference, triesOnce].map((platform) =>
+    schedules.flatMap((schedule) => violatedBy(runTrialNow(simWorld, schedule, platform).judgement)),
+  )
+  expect(sound).toEqual([])
+  expect(slow).toContain(ID)
 })
 
 test('a long one closes the fence, which must leave a global unit alone', () => {

@@ -7,7 +7,7 @@ import { each, type Invariant } from '../invariant.ts'
 import type { Violation } from '../verdict.ts'
 import { copiesOn } from './copies.ts'
 import { goesDown } from './going-down.ts'
-import { unitOf } from './registry-history.ts'
+import { registryDuring, unitOf } from './registry-history.ts'
 
 type Loss = EventOf<'fleet.fenced' | 'fleet.joined'>
 
@@ -22,7 +22,8 @@ export const outagesRiddenOut: Invariant = {
     'A machine keeps its session and its units through a short outage of the store, and global units through any.',
   nature: 'safety',
   cases: 'lost session',
-  judge: (view) => each(lossesIn(view), (loss) => tooSoon(view, loss) ?? globalKilled(view, loss)),
+  judge: (view) =>
+    each(lossesIn(view), (loss) => tooSoon(view, loss) ?? notTriedAgain(view, loss) ?? globalKilled(view, loss)),
 }
 
 /** A boot closes its fence, or registers once more. Where two machines have one id, the other one may be why. */
@@ -43,6 +44,20 @@ function tooSoon(view: View, { kind, machine, at, id }: Loss): Violation | undef
   if (!isCalm(view, at - ttlMs, calmUntil)) return undefined
   const did = kind === 'fleet.fenced' ? 'gave its units up' : 'began another session'
   const says = `${machine} ${did} at ${clock(at)}, though nothing had disturbed the cluster until ${clock(calmUntil)}, and a session lasts ${ttlSeconds} s.`
+  return { says, at, events: [id] }
+}
+
+/**
+ * The fence closes though the trouble is long over, and the store has the session still: one keep-alive failed, and no other was sent.
+ * Source: coreos/fleet #116.
+ */
+function notTriedAgain(view: View, { kind, machine, at, id }: Loss): Violation | undefined {
+  const { fleet, callTimeoutMs } = view.tuning
+  const from = at - Math.max((1_000 * (fleet?.ttlSeconds ?? 0)) / 3, 2 * callTimeoutMs)
+  if (kind !== 'fleet.fenced' || !isCalm(view, from, at)) return undefined
+  const sessions = registryDuring(view, from, at).map(({ machines }) => machines.get(machine))
+  if (sessions.some((session) => session === undefined || session.lost)) return undefined
+  const says = `${machine} gave its units up at ${clock(at)}, though its session stood, and nothing had disturbed the cluster since ${clock(from)}.`
   return { says, at, events: [id] }
 }
 

@@ -1,4 +1,5 @@
 import { expect, test } from '@jest/globals'
+import { encodeUnitState } from '../../fleet/registry/codecs.ts'
 import { about, breaks } from '../updates/update-story-fixture.ts'
 import { FleetStory } from './fleet-story-fixture.ts'
 
@@ -42,3 +43,37 @@ test('but not once that one runs, or has come as far as it will, or is to run no
     expect(about(story.wait(1_000).back('m1').judged(), 'units-back-first')).toMatchObject({ kind: 'holds' })
   }
 })
+
+/** It reboots under the lock, and is in the registry again before any machine has its unit. */
+const unplaced = (): FleetStory => {
+  const story = new FleetStory().create(DB).run(DB, 'm1').wait(5_000).acquire('m1').begin('m1')
+  return story.down(DB, 'm1').expire('m1', DB).displace(DB, 'm1').wait(1_000).join('m1')
+}
+
+test('it is violated by a boot that is good while a unit that left the machine waits for one', () => {
+  breaks(unplaced().wait(1_000).back('m1'), 'units-back-first', /which ran there before, still waited for a machine\.$/)
+  expect(about(unplaced().set(DB, 'inactive').back('m1').judged(), 'units-back-first')).toMatchObject({ kind: 'holds' })
+})
+
+/** The unit runs on the other machine, which says whether it is known not to answer. */
+function starting(silent: boolean): FleetStory {
+  const story = moved().up(DB, 'm2')
+  const state = { unit: DB, machine: 'm2', load: 'loaded', active: 'active', sub: 'running', hash: story.hash(DB) }
+  return story.states(DB, 'm2', encodeUnitState({ ...state, launched: true, silent }))
+}
+
+test('it is violated by a boot that is good while such a unit is about to answer', () =>
+  breaks(
+    starting(true).wait(100).back('m1').wait(1_000).answers(DB, 'm2'),
+    'units-back-first',
+    /and is to run on m2 since, did not answer yet\.$/,
+  ))
+
+test.each<[string, FleetStory]>([
+  ['has answered', starting(true).answers(DB, 'm2').back('m1')],
+  ['never will', starting(true).back('m1').wait(1_000)],
+  ['was waited for', starting(true).wait(60_000).back('m1').wait(1_000).answers(DB, 'm2')],
+  ['was not known to have a port', starting(false).back('m1').wait(1_000).answers(DB, 'm2')],
+])('but not where it %s', (_, story) =>
+  expect(about(story.judged(), 'units-back-first')).toMatchObject({ kind: 'holds' }),
+)

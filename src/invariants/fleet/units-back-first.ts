@@ -1,4 +1,7 @@
 import { lacksUnit } from '../../fleet/placement/ties.ts'
+import { decodeUnitState } from '../../fleet/registry/codecs.ts'
+import { RecordUnreadable } from '../../fleet/registry/fields.ts'
+import { stateKey } from '../../fleet/registry/keys.ts'
 import type { Job, Snapshot } from '../../fleet/snapshot.ts'
 import type { Unit } from '../../fleet/unit.ts'
 import type { EventOf, MachineId } from '../../history/event.ts'
@@ -11,7 +14,7 @@ import type { View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
 import { joinedOf, placeOf, timelinesOf } from './by-subject.ts'
 import { copiesAt } from './copies.ts'
-import { isToHavePlace } from './places.ts'
+import { hasPlaceFor, isPlain, isToHavePlace } from './places.ts'
 import { fleetIdOf, registryAsOf, registryDuring, sharesId } from './registry-history.ts'
 
 /**
@@ -28,15 +31,17 @@ export const unitsBackFirst: Invariant = {
   judge: (view) =>
     each(hasFleet(view.topology) ? bootsOf(view) : [], (boot) => {
       const { machine, at, id } = boot.good
-      const says = (missing: string): string =>
-        `The boot of ${machine} was marked good at ${clock(at)}, and ${missing}, had not been started.`
-      const missing = notStartedIn(view, boot)
-      if (missing !== undefined) return { says: says(`${missing}, which is to run there`), at, events: [id] }
-      const moved = notStartedElsewhere(view, boot)
-      if (moved === undefined) return undefined
-      const { up, to } = moved
-      return { says: says(`${up.unit}, which ran there before and is to run on ${to} since`), at, events: [up.id, id] }
+      const missing = notStartedIn(view, boot) ?? notBack(view, boot)
+      if (missing === undefined) return undefined
+      const says = `The boot of ${machine} was marked good at ${clock(at)}, and ${missing.says}.`
+      return { says, at, events: [...missing.events, id] }
     }),
+}
+
+/** A unit that is not back, as half a sentence. */
+interface Missing {
+  readonly says: string
+  readonly events: readonly string[]
 }
 
 interface Boot {
@@ -62,7 +67,7 @@ const isTried = ({ load, active, sub }: EventOf<'unit.state'>): boolean =>
   load !== 'loaded' || sub === 'auto-restart' || (active !== 'inactive' && active !== 'activating')
 
 /** A unit that was to run there all through the boot, and needs no other that was not to be there. */
-function notStartedIn(view: View, { good, began, tried }: Boot): string | undefined {
+function notStartedIn(view: View, { good, began, tried }: Boot): Missing | undefined {
   const id = fleetIdOf(view, good.machine)
   const jobs = registryAsOf(view, began)?.jobs
   if (id === undefined || jobs === undefined || sharesId(view, good.machine)) return undefined
@@ -71,44 +76,91 @@ function notStartedIn(view: View, { good, began, tried }: Boot): string | undefi
     if (!unit || tried.has(name)) continue
     const during = registryDuring(view, began, good.at)
     if (during.every(({ jobs: then }) => toRunOn(id, then.get(name))?.hash === unit.hash && hasAllOn(id, unit, then)))
-      return name
+      return { says: `${name}, which is to run there, had not been started`, events: [] }
   }
   return undefined
 }
 
-interface Moved {
-  readonly up: EventOf<'unit.up'>
-  /** The machine that is to run it now. */
-  readonly to: MachineId
-}
-
-/** A unit that ran there when the reboot began, and that another machine is to run, which has not come to that yet. */
-function notStartedElsewhere(view: View, { good }: Boot): Moved | undefined {
+/** A unit that ran there when the reboot began, and has yet to get a machine, to be started on another one, or to answer. */
+function notBack(view: View, { good }: Boot): Missing | undefined {
   const reboot = view.reboots.find(({ ended }) => ended === good)
   if (reboot === undefined) return undefined
-  const { at: from } = reboot.started
   const id = fleetIdOf(view, good.machine) ?? ''
-  const claims = registryAsOf(view, good.at)?.claims
-  for (const { up } of copiesAt(view, good.machine).around(from)) {
-    const to = claims?.get(up.unit)
-    if (to === undefined || to === id || sharesId(view, to)) continue
-    // it has heard of all that was before it joined, since it knows itself to be there
-    const during = registryDuring(view, joinedOf(view, id).lastUntil(good.at)?.at ?? good.at, good.at)
-    const isToRunThere = during.every((registry) => {
-      const unit = registry.claims.get(up.unit) === to ? toRunOn(to, registry.jobs.get(up.unit)) : undefined
-      return unit?.hash === up.hash && hasAllOn(to, unit, registry.jobs)
-    })
-    if (isToRunThere && !hasComeUp(view, { unit: up.unit, machine: to }, from, good.at)) return { up, to }
+  // it has heard of all that was before it joined, since it knows itself to be there
+  const during = registryDuring(view, joinedOf(view, id).lastUntil(good.at)?.at ?? good.at, good.at)
+  for (const { up } of copiesAt(view, good.machine).around(reboot.started.at)) {
+    const absence = { up, id, from: reboot.started.at, until: good.at, during }
+    const lacks = withoutMachine(view, absence) ?? notServing(view, absence)
+    if (lacks !== undefined) return { says: `${up.unit}, which ran there before${lacks}`, events: [up.id] }
   }
   return undefined
 }
 
-function hasComeUp(
-  view: View,
-  place: { readonly unit: string; readonly machine: MachineId },
-  from: number,
-  until: number,
-): boolean {
+/** A unit that a reboot took down. */
+interface Absence {
+  readonly up: EventOf<'unit.up'>
+  /** Of the machine in the registry. */
+  readonly id: MachineId
+  readonly from: number
+  readonly until: number
+  /** What the machine may have gone by when it called its boot good. */
+  readonly during: readonly Snapshot[]
+}
+
+function withoutMachine(view: View, { up, id, during }: Absence): string | undefined {
+  const waits = (registry: Snapshot): boolean => {
+    const job = registry.jobs.get(up.unit)
+    if (!job || !isToHavePlace(job) || job.target !== undefined || job.unit.requirements.global) return false
+    return job.targetState === 'launched' && isPlain(registry) && hasPlaceFor(registry, job.unit, id)
+  }
+  return during.length > 0 && !sharesId(view, id) && during.every(waits) ? ', still waited for a machine' : undefined
+}
+
+function notServing(view: View, { up, id, from, until, during }: Absence): string | undefined {
+  const to = during.at(-1)?.claims.get(up.unit)
+  if (to === undefined || sharesId(view, to)) return undefined
+  const isToRunThere = during.every((registry) => {
+    const unit = toRunOn(to, registry.jobs.get(up.unit))
+    const isClaimed = to === id || registry.claims.get(up.unit) === to
+    return isClaimed && unit?.hash === up.hash && hasAllOn(to, unit, registry.jobs)
+  })
+  if (!isToRunThere) return undefined
+  const place = { unit: up.unit, machine: to }
+  const there = to === id ? '' : ` and is to run on ${to} since`
+  if (to !== id && !hasComeUp(view, place, from, until)) return `${there}, had not been started`
+  return isStarting(view, place, from, until) ? `${there}, did not answer yet` : undefined
+}
+
+/**
+ * Its one process has just come up, is known not to answer, and does later. An app that is broken is not waited for, nor one that takes
+ * long, nor one of which nobody knows what it is to answer with.
+ */
+function isStarting(view: View, place: Place, from: number, until: number): boolean {
+  const [up, ...others] = upOn(view, placeOf(place)).between(from, until)
+  const { goodAfterMs, callTimeoutMs } = view.tuning
+  if (up === undefined || others.length > 0 || until - up.at >= goodAfterMs + callTimeoutMs) return false
+  const [first] = answersOn(view, placeOf(place)).between(up.at, Infinity)
+  if (first?.process !== up.process || first.at <= until + CLOCK_SLACK_MS) return false
+  const key = stateKey(place.unit, place.machine)
+  const said = view.writes.findLast((write) => write.key === key && write.at <= until)
+  return said?.kind === 'store.put' && said.at >= up.at && isSilent(said, place)
+}
+
+function isSilent({ key, value }: EventOf<'store.put'>, { unit, machine }: Place): boolean {
+  try {
+    return decodeUnitState(key, unit, machine, value).silent === true
+  } catch (error) {
+    if (error instanceof RecordUnreadable) return false
+    throw error
+  }
+}
+
+interface Place {
+  readonly unit: string
+  readonly machine: MachineId
+}
+
+function hasComeUp(view: View, place: Place, from: number, until: number): boolean {
   const [name, at] = [placeOf(place), until + CLOCK_SLACK_MS]
   return (
     upOn(view, name).hasBetween(from, at) ||
@@ -118,6 +170,9 @@ function hasComeUp(
 }
 
 const upOn = timelinesOf('unit.up', ({ unit, machine }, view) =>
+  placeOf({ unit, machine: fleetIdOf(view, machine) ?? machine }),
+)
+const answersOn = timelinesOf('unit.answers', ({ unit, machine }, view) =>
   placeOf({ unit, machine: fleetIdOf(view, machine) ?? machine }),
 )
 const taskFailedOn = timelinesOf('unit.task-failed', placeOf)

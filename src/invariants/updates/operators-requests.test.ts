@@ -4,7 +4,7 @@ import { describe, expect, test } from '@jest/globals'
 import { violatedBy } from '../../harness/judge.ts'
 import type { Step } from '../../schedule/schedule.ts'
 import { Desk } from './desk-fixture.ts'
-import { says } from './update-story-fixture.ts'
+import { breaks, says, Story } from './update-story-fixture.ts'
 
 const PUBLISH: Step = { when: { at: 0 }, do: 'publish', version: '2.0.0', channel: 'alpha' }
 const PROMOTE: Step = { when: { at: 0 }, do: 'promote', version: '2.0.0', channel: 'beta' }
@@ -34,6 +34,21 @@ describe('releases-kept', () => {
     expect(violatedBy(judgement)).toEqual(['releases-kept'])
     expect(says(judgement, 'releases-kept')).toMatch(/^Whoever was to publish it was told .* done, and it was not\.$/)
   })
+
+  test.each([null, '2.0.0'])(
+    'is violated by a withdrawal that leads back to %s, past a release that stands',
+    (version) => {
+      const three = () => new Story().publish('2.0.0').publish('2.1.0').publish('2.2.0')
+      const { catalogue } = three().withdraw('2.2.0')
+      expect(violatedBy(three().offer(catalogue).judged())).toEqual([])
+      const channels = catalogue.channels.map((each) => (each.name === 'alpha' ? { ...each, version } : each))
+      breaks(
+        three().offer({ ...catalogue, channels }),
+        'releases-kept',
+        /though 2\.1\.0 was published there and still is\.$/,
+      )
+    },
+  )
 
   test('is violated by a policy that somebody else overwrote', () => {
     const limited = published().ask(LIMIT, 'ok', (story) => story.policy({ maxUpdatesPerPeriod: 1 }))

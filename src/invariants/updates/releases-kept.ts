@@ -1,10 +1,11 @@
 import type { EventOf } from '../../history/event.ts'
+import { channelOf, packageOf } from '../../updates/rollout/catalogue.ts'
 import { clock } from '../history/clock.ts'
 import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
 import type { View } from '../history/view.ts'
-import { each, type Invariant } from '../invariant.ts'
+import { both, type Counted, each, held, type Invariant, violated } from '../invariant.ts'
 import { type OperatorsRequest, requestsOf } from './operators-requests.ts'
-import { type CatalogueVersion, cataloguesOf } from './releases.ts'
+import { type CatalogueVersion, cataloguesOf, mayOffer, newer } from './releases.ts'
 
 interface Kept {
   readonly request: OperatorsRequest
@@ -23,20 +24,46 @@ export const releasesKept: Invariant = {
     'What an operator was told is published, promoted, withdrawn or set stays so, until somebody asks for something else.',
   nature: 'safety',
   cases: 'request',
-  judge: (view) =>
-    each(keptOf(view), ({ request: { asked }, answered, until }) => {
-      const wrong = inForceDuring(view, answered.at + CLOCK_SLACK_MS, until).find(
-        ({ catalogue }) => catalogue !== undefined && !asked.isDone(catalogue),
+  judge: (view) => both(asAsked(view), () => othersLeft(view)),
+}
+
+const asAsked = (view: View): Counted =>
+  each(keptOf(view), ({ request: { asked }, answered, until }) => {
+    const wrong = inForceDuring(view, answered.at + CLOCK_SLACK_MS, until).find(
+      ({ catalogue }) => catalogue !== undefined && !asked.isDone(catalogue),
+    )
+    if (wrong === undefined) return undefined
+    const { event } = wrong
+    const since = event && event.at > answered.at ? `, and since ${clock(event.at)} it was not` : ', and it was not'
+    return {
+      says: `Whoever was to ${answered.does} was told at ${clock(answered.at)} that it is done${since}.`,
+      at: Math.max(answered.at, event?.at ?? 0),
+      events: [answered.id, ...(event ? [event.id] : [])],
+    }
+  })
+
+/** Whoever withdraws one release has not withdrawn those before it: a channel goes back to the newest that it may still offer. */
+function othersLeft(view: View): Counted {
+  const versions = cataloguesOf(view)
+  for (const [index, { catalogue, event }] of versions.entries()) {
+    const before = versions[index - 1]?.catalogue
+    if (!before || !catalogue || !event) continue
+    for (const { name, version, stood } of catalogue.channels) {
+      const was = channelOf(before, name)?.version
+      if (typeof was !== 'string' || was === version || packageOf(catalogue, was)?.withdrawn !== true) continue
+      const passed = catalogue.packages.findLast(
+        (left) =>
+          stood.includes(left.version) &&
+          mayOffer(left, name) &&
+          newer(was, left.version) &&
+          (version === null || newer(left.version, version)),
       )
-      if (wrong === undefined) return undefined
-      const { event } = wrong
-      const since = event && event.at > answered.at ? `, and since ${clock(event.at)} it was not` : ', and it was not'
-      return {
-        says: `Whoever was to ${answered.does} was told at ${clock(answered.at)} that it is done${since}.`,
-        at: Math.max(answered.at, event?.at ?? 0),
-        events: [answered.id, ...(event ? [event.id] : [])],
-      }
-    }),
+      if (passed === undefined) continue
+      const says = `${was} was withdrawn at ${clock(event.at)}, and ${name} offers ${version ?? 'nothing'} since, though ${passed.version} was published there and still is.`
+      return violated({ says, at: event.at, events: [event.id] })
+    }
+  }
+  return held(0)
 }
 
 /** Requests that were done, and about which nobody had asked anything before that may still be done too. */

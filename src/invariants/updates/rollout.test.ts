@@ -181,6 +181,16 @@ describe('stopped-by-policy', () => {
     expect(violatedBy(stopped(policy).judged())).toEqual([]),
   )
 
+  test('is violated by a stop that is told of, and not stored', () => {
+    const story = offered().policy({ safeMode: true }).grant('m0', '2.0.0')
+    story.say('updates.1', { kind: 'rollout.stopped', track: 'alpha', why: 'Too many machines ran out of time.' })
+    breaks(
+      story,
+      'stopped-by-policy',
+      /that it had disabled the updates of alpha .*, and the store has no such stop\.$/,
+    )
+  })
+
   test('holds for an operator who stops it', () =>
     expect(violatedBy(offered().policy({ updatesEnabled: false }).judged())).toEqual([]))
 })

@@ -1,5 +1,6 @@
 import type { EventOf } from '../../history/event.ts'
 import { groupOf } from '../../updates/rollout/catalogue.ts'
+import { CATALOGUE_KEY } from '../../updates/server/keys.ts'
 import { each, type Invariant } from '../invariant.ts'
 import { eventsOf } from '../history/kinds.ts'
 import { clock } from '../history/clock.ts'
@@ -15,6 +16,10 @@ export const stoppedByPolicy: Invariant = {
   judge(view) {
     return each(eventsOf(view, 'rollout.stopped'), (event) => {
       const policy = policyBefore(view, event)
+      if (policy === undefined && view.writes.some(({ key }) => key === CATALOGUE_KEY)) {
+        const says = `The server said at ${clock(event.at)} that it had disabled the updates of ${event.track} (${event.why}), and the store has no such stop.`
+        return { says, at: event.at, events: [event.id] }
+      }
       if (policy === undefined || policy.safeMode || policy.disableUpdatesOnFailedRollout) return undefined
       return {
         says: `The server disabled the updates of ${event.track} at ${clock(event.at)} (${event.why}), though the group is not in safe mode, and its policy lets a failed rollout go on.`,
