@@ -11,7 +11,7 @@ const CHANGES = ['start-unit', 'stop-unit', 'unload-unit', 'destroy-unit'] as co
 type Start = Extract<Step, { readonly do: 'start-unit' }>
 
 /** Gives one number after the other, each below a limit of its own. */
-function numbersFrom(chance: number): (most: number) => number {
+export function numbersFrom(chance: number): (most: number) => number {
   let last = chance
   return (most) => (last = scattered(last)) % Math.max(1, most)
 }

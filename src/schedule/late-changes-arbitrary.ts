@@ -7,6 +7,7 @@ import { reboots } from '../actions/ask-reboot.ts'
 import { spare, sparing } from '../actions/set-max.ts'
 import { fleetOf, hasFleet, machineOf, membersOf, updatersOf } from '../machine/topology.ts'
 import { changedWhileHeldUp, rebootedWhileHeldUp } from './held-up-arbitrary.ts'
+import { movedAndBack } from './other-channel-arbitrary.ts'
 import type { Schedule, Step } from './schedule.ts'
 import { scattered } from './turns-arbitrary.ts'
 
@@ -14,7 +15,7 @@ import { scattered } from './turns-arbitrary.ts'
  * One schedule in so many has a lowered limit, and of those that run units one a store that forgets, and one a store that dawdles.
  * In as many without units an operator reboots a machine by hand, or moves one that updates itself to another group, and in as many a
  * machine reboots twice while it gives its lock back. In a few of the others the store loses a member, a machine its power again and again,
- * or one leaves for good and is not heard.
+ * one leaves for good and is not heard, or one follows another channel for a while.
  */
 const EACH = 4
 
@@ -29,6 +30,7 @@ export function withLateChanges(schedule: Schedule): Schedule {
     ...(chance % EACH === 2 ? changedWhileHeldUp(schedule, chance) : []),
     ...(chance % (4 * EACH) === 3 ? memberLost(schedule, chance) : []),
     ...(chance % (4 * EACH) === 7 ? powerFailsAgain(schedule, chance) : []),
+    ...(chance % EACH === 3 && chance % (4 * EACH) > 7 ? movedAndBack(schedule, chance) : []),
     ...(chance % (2 * EACH) === 3 ? leavesUnheard(schedule, chance) : []),
   ]
   return late.length === 0 ? schedule : { ...schedule, steps: [...schedule.steps, ...late] }

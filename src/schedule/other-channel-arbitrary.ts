@@ -1,0 +1,36 @@
+// A machine follows another channel for a while, as people have one do to try a release. The update server then has two records of it,
+// and the one that was left may have a grant that nobody ends.
+
+import { LADDER } from '../actions/versions.ts'
+import { turnMs } from '../machine/tuning.ts'
+import { CHANNEL_ORDER } from '../updates/rollout/catalogue.ts'
+import { numbersFrom } from './held-up-arbitrary.ts'
+import type { Schedule, Step, TriggerEvent } from './schedule.ts'
+
+const MOMENTS: readonly TriggerEvent[] = ['rollout.granted', 'update.installed', 'boot.good']
+
+/**
+ * It leaves in the middle of an update or after one, mostly for alpha, where a newer release comes. Every second time it comes back.
+ * @param chance where the choices come from: the same number gives the same steps
+ */
+export function movedAndBack({ topology, tuning, steps }: Schedule, chance: number): readonly Step[] {
+  const below = numbersFrom(chance)
+  const updaters = topology.machines.filter(({ channel, spare }) => channel !== undefined && !spare)
+  const { id: machine, channel: own } = updaters[below(updaters.length)] ?? {}
+  const on = MOMENTS[below(MOMENTS.length)]
+  const channel = own === 'alpha' ? CHANNEL_ORDER[1 + below(2)] : 'alpha'
+  if (machine === undefined || own === undefined || on === undefined || channel === undefined) return []
+  const after = (plusMs: number) => ({ on, machine, plusMs })
+  const published = new Set(steps.flatMap((step) => (step.do === 'publish' ? [step.version] : [])))
+  const version = LADDER[published.size]
+  const leavesMs = below(20)
+  return [
+    { when: after(leavesMs), do: 'configure', machine, channel },
+    ...(version === undefined || published.has(version)
+      ? []
+      : [{ when: after(0), do: 'publish', version, channel: 'alpha' } satisfies Step]),
+    ...(below(2) === 0
+      ? []
+      : [{ when: after(leavesMs + below(turnMs(tuning))), do: 'configure', machine, channel: own } satisfies Step]),
+  ]
+}
