@@ -5,12 +5,15 @@ import type { Platform } from '../machine/platform.ts'
 import { reboot } from '../machine/reboot.ts'
 import { reference } from '../machine/reference.ts'
 import { QUICK } from '../machine/tuning.ts'
+import { record } from '../runtime/operation.ts'
 import { cluster } from '../schedule/arbitrary.ts'
 import type { Schedule } from '../schedule/schedule.ts'
 import { simWorld } from '../worlds/sim/sim-world.ts'
 import type { InstantWorld } from '../worlds/world.ts'
+import { mostEventsOf } from './flood.ts'
 import { Tally } from './hunt-tally.ts'
 import { Hunter } from './hunter.ts'
+import { runTrialNow, type Tried } from './trial.ts'
 
 /** Never gives its slot back. */
 const keepsItsSlot: Platform = {
@@ -68,4 +71,50 @@ test('a find that is small enough is not made any smaller', () => {
     return hunter.shrink(hunter.look(twice, new Tally())!, 'locks-drain').minimal.schedule.steps.length
   }
   expect([leftOf(3), leftOf(0)]).toEqual([3, 1])
+})
+
+/** Asks without a pause while the lock is held. */
+const neverWaits: Platform = {
+  ...reference,
+  *lockDaemon(context, notices) {
+    if (!(yield* bootGood(notices))) yield* rebootWanted(notices)
+    const { group, id: by } = context.spec
+    while ((yield* acquire(group, by)).kind !== 'done') yield* record({ kind: 'lock.busy', group, by, holders: [] })
+  },
+}
+
+const shutOut: Schedule = {
+  ...short,
+  tuning: { ...QUICK, stormMs: 3_600_000, settleMs: 3_600_000 },
+  steps: [
+    { when: { at: 0 }, do: 'set-max', group: '', max: 0 },
+    { when: { at: 1_000 }, do: 'ask-reboot', machine: 'm0' },
+  ],
+}
+
+test.each<[string, Schedule]>([
+  ['while it settles', shutOut],
+  [
+    'in its storm',
+    { ...shutOut, steps: [...shutOut.steps, { when: { at: 3_000_000 }, do: 'ask-reboot', machine: 'm1' }] },
+  ],
+])('a run that is flooded %s ends where its promise breaks, and shrinks like any other', (_, schedule) => {
+  const hunter = new Hunter({ world: simWorld, platform: neverWaits, clock: () => 0 })
+  const hit = hunter.look(schedule, new Tally())!
+  expect(hit.invariant).toBe('backs-off')
+  expect(hit.tried.recording.events.length).toBeLessThan(5_000)
+  expect(runTrialNow(simWorld, hit.tried.schedule, neverWaits).judgement).toEqual(hit.tried.judgement)
+  const { minimal } = hunter.shrink(hit, 'backs-off')
+  expect(minimal.schedule.steps.map((step) => step.do).toSorted()).toEqual(['ask-reboot', 'kill-member'])
+  expect(minimal.schedule.topology.machines.length).toBeLessThan(3)
+})
+
+test('a flooded run that breaks no promise that is looked for is played to its end', () => {
+  const schedule = { ...shutOut, tuning: { ...QUICK, settleMs: 400_000 } }
+  let tried!: Tried
+  const options = { world: simWorld, platform: neverWaits, clock: () => 0, invariant: 'reboot-limit' }
+  const hunter = new Hunter({ ...options, onTried: (each) => (tried = each) })
+  expect(hunter.look(schedule, new Tally())).toBeUndefined()
+  expect(tried.recording.events.length).toBeGreaterThan(mostEventsOf(schedule))
+  expect(tried.recording.events.at(-1)).toMatchObject({ kind: 'phase', phase: 'judge' })
 })

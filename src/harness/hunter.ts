@@ -8,11 +8,12 @@ import { reference } from '../machine/reference.ts'
 import type { ScheduleOptions } from '../schedule/arbitrary.ts'
 import type { Schedule } from '../schedule/schedule.ts'
 import type { InstantWorld } from '../worlds/world.ts'
+import { endedEarly, Flood, mostEventsOf, recordAtMost } from './flood.ts'
 import type { Tally } from './hunt-tally.ts'
 import { isBroken, judge, type OwnPromises, violatedBy } from './judge.ts'
 import { minimise } from './minimise/minimise.ts'
 import { needsMoreTime, withMoreTime } from './second-look.ts'
-import { recordNow, runTrialNow, type Tried } from './trial.ts'
+import { runTrialNow, type Tried } from './trial.ts'
 
 export interface HunterOptions extends ScheduleOptions, OwnPromises {
   readonly world: InstantWorld
@@ -69,7 +70,7 @@ export class Hunter {
 
   /** Runs one schedule, and counts it. */
   look(schedule: Schedule, tally: Tally): Hit | undefined {
-    const tried = this.#run(schedule)
+    const tried = this.#runToItsFind(schedule)
     tally.add(tried)
     this.#options.onTried?.(tried)
     const score = eventfulness(tried)
@@ -79,7 +80,8 @@ export class Hunter {
     }
     if (tried.judgement.verdict === 'harness-fault') return { tried }
     return (
-      this.#hit(tried) ?? (needsMoreTime(tried.judgement) ? this.#hit(this.#run(withMoreTime(schedule))) : undefined)
+      this.#hit(tried) ??
+      (needsMoreTime(tried.judgement) ? this.#hit(this.#runToItsFind(withMoreTime(schedule))) : undefined)
     )
   }
 
@@ -98,14 +100,16 @@ export class Hunter {
     // without Conflicts= in their files, instances may share a machine and go down together on any platform
     const keepFiles = invariant === replicasAvailable.id
     const isSound = this.#soundFor(tried)
+    const mostEvents = Math.max(mostEventsOf(schedule), 2 * tried.recording.events.length)
     let events = 0
     let history = tried.recording.events
     let isDone = isSmallEnough(schedule)
     const fails = (candidate: Schedule): boolean => {
       if (keepFiles && hasOtherFiles(candidate, schedule)) return false
       onTrial?.(candidate)
-      const recording = recordNow(world, candidate, platform)
+      const recording = recordAtMost(mostEvents, world, candidate, platform)
       events += recording.events.length
+      if (recording instanceof Flood) return false
       if (!isBroken(invariant, candidate, recording.events, this.#options)) return false
       const smaller = { schedule: candidate, recording, judgement: judge(candidate, recording.events, this.#options) }
       if (!isSound(smaller)) return false
@@ -139,6 +143,20 @@ export class Hunter {
       const broken = platform === reference ? violatedBy(smaller.judgement) : brokenAnyway(smaller.schedule)
       return broken.every((id) => brokenBefore.includes(id))
     }
+  }
+
+  /** Runs it; or, where its history is flooded, one that ends where the promise breaks. */
+  #runToItsFind(schedule: Schedule): Timed {
+    const { world, platform, clock, onTrial } = this.#options
+    onTrial?.(schedule)
+    const began = clock()
+    const recording = recordAtMost(mostEventsOf(schedule), world, schedule, platform)
+    if (!(recording instanceof Flood)) {
+      const judgement = judge(schedule, recording.events, this.#options)
+      return { schedule, recording, judgement, wallMs: clock() - began }
+    }
+    const shorter = endedEarly(schedule, recording, this.#options)
+    return (shorter && this.#hit(this.#run(shorter))?.tried) ?? this.#run(schedule)
   }
 
   #run(schedule: Schedule): Timed {

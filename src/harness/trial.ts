@@ -1,6 +1,7 @@
 // One trial: a schedule in a world, from nothing to a judged history.
 
 import type { Event } from '../history/event.ts'
+import type { Listener } from '../history/recorder.ts'
 import type { Judgement } from '../invariants/verdict.ts'
 import type { Platform } from '../machine/platform.ts'
 import type { Schedule } from '../schedule/schedule.ts'
@@ -42,8 +43,8 @@ export function runTrialNow(world: InstantWorld, schedule: Schedule, platform: P
 }
 
 /** Runs it, and leaves the judging to the caller. */
-export const recordNow = (world: InstantWorld, schedule: Schedule, platform: Platform): Recording =>
-  world.runNow(trialOf(schedule, platform))
+export const recordNow = (world: InstantWorld, schedule: Schedule, platform: Platform, onEvent?: Listener): Recording =>
+  world.runNow({ ...trialOf(schedule, platform), ...(onEvent && { onEvent }) })
 
 const trialOf = (schedule: Schedule, platform: Platform, orders?: Orders): Trial => ({
   topology: schedule.topology,
