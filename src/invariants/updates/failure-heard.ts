@@ -1,5 +1,5 @@
 import type { EventOf, MachineId } from '../../history/event.ts'
-import { APP_STATUS } from '../../updates/omaha/codes.ts'
+import { APP_STATUS, GOES_ON } from '../../updates/omaha/codes.ts'
 import { each, type Invariant } from '../invariant.ts'
 import { eventsAmong, hasSlots } from '../history/kinds.ts'
 import { clock } from '../history/clock.ts'
@@ -47,7 +47,7 @@ function* answersAfter(view: View): Generator<Answer> {
     if (event.result === 'no-answer') continue
     const [failed, offered] = [open.get(machine), tracks.get(machine)]
     open.delete(machine)
-    tracks.set(machine, event.track)
+    if (event.why !== GOES_ON) tracks.set(machine, event.track) // else it goes on with what an earlier answer offered
     if (failed === undefined || offered !== event.track) continue
     yield { failed, checked: event }
   }
