@@ -8,7 +8,7 @@ import type { ManagedUnit } from '../manager/manager.ts'
 import { agentInterest } from '../placement/concerns.ts'
 import type { Snapshot } from '../snapshot.ts'
 import type { UnitName } from '../unit.ts'
-import { claimCalled, withCalled } from './called.ts'
+import { claimCalled, withCalled, withUnknown } from './called.ts'
 import { askForClaim, giveBackClaims } from './claiming.ts'
 import type { Current } from './current.ts'
 import { keepFence, tellFence } from './fence.ts'
@@ -53,14 +53,15 @@ function* pass(parts: FleetParts, memory: AgentMemory, rules: AgentRules): Progr
   const desired = rules.wanted(snapshot, config.machine, session.lease)
   if (desired === undefined || snapshot === undefined) return
   const current = manager.units().map((unit) => currentOf(unit, memory, rules, snapshot, config.machine))
-  const called = rules.onCall(desired.units)
+  const startable = withUnknown(desired, snapshot, config.machine)
+  const called = rules.onCall(startable.units)
   const wanted = withCalled(desired, called, current, memory)
   yield* perform(parts, memory, rules, tasksFor(wanted, current, memory.filesChanged, rules), snapshot)
   for (const { name, state, entitled } of current) {
     const target = wanted.units.get(name)
     if (entitled === 'unsure' && state === 'launched' && target) yield* askForClaim(parts, memory, target, snapshot)
   }
-  yield* claimCalled(parts, memory, wanted, called, snapshot)
+  yield* claimCalled(parts, memory, startable, called, snapshot)
   yield* giveBackClaims(parts, memory, wanted, called, snapshot)
 }
 

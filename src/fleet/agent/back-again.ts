@@ -44,6 +44,7 @@ function readinessThere({ unit }: Job, state: UnitState | undefined): Readiness 
   if (state === undefined || state.hash !== unit?.hash) return 'away'
   if (isRefused(state)) return 'back'
   if (!state.launched) return 'away'
+  if (state.early) return state.active === 'active' ? 'silent' : 'away'
   const { active, sub } = state
   if (active === 'deactivating' || (active === 'activating' && sub !== 'auto-restart')) return 'away'
   return state.silent ? 'silent' : 'back'

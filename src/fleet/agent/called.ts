@@ -2,6 +2,7 @@
 // and leaves them alone: an agent that stopped the database that an app requires would stop the app with it. They run on one
 // machine at a time like all others, so the machine gets their claims before it starts whatever may start them.
 
+import type { MachineId } from '../../history/event.ts'
 import type { Program } from '../../runtime/operation.ts'
 import type { FleetParts } from '../daemon.ts'
 import type { Desired } from '../placement/desired.ts'
@@ -11,6 +12,17 @@ import { askForClaim } from './claiming.ts'
 import type { Current } from './current.ts'
 import { isLoaded } from './files.ts'
 import type { AgentMemory } from './memory.ts'
+
+/** What is wanted, with the machine's units whose target state cannot be read as loaded ones: systemd starts them for others all the same. */
+export function withUnknown(wanted: Desired, { jobs }: Snapshot, machine: MachineId): Desired {
+  if (wanted.unknown.length === 0) return wanted
+  const units = new Map(wanted.units)
+  for (const name of wanted.unknown) {
+    const job = jobs.get(name)
+    if (job?.unit && job.target === machine) units.set(name, { unit: job.unit, targetState: 'loaded', job })
+  }
+  return { ...wanted, units }
+}
 
 /** What is wanted, with the units that were started by systemd alone as ones that are to run. */
 export function withCalled(

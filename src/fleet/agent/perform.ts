@@ -109,8 +109,9 @@ const OPERATIONS: { readonly [Kind in UnitTask['kind']]: Operation<Kind> } = {
     const at = yield* now()
     const toBeHere = (other: UnitName): Unit | undefined => {
       const job = snapshot.jobs.get(other)
-      const isToBe = job?.targetState === 'launched' || job?.targetState === 'loaded'
-      return isToBe && job.target === config.machine ? job.unit : undefined
+      if (job?.target !== config.machine || job.targetState === 'inactive') return undefined
+      // one whose target state cannot be read is left as it is: if its file is here, systemd may start it
+      return job.targetState !== undefined || manager.units().some((unit) => unit.name === other) ? job.unit : undefined
     }
     const context = { units: manager.units(), at, fenceAt: rules.fenceAt(session, config.tuning), toBeHere }
     const notYet = rules.whyNotYet(wanted.unit, memory, context)

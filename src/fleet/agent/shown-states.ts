@@ -16,8 +16,17 @@ export function* note(
   const gone = new Set(latest.keys())
   for (const unit of units) {
     const { name, hash } = unit
-    const silent = unit.answers === false
-    const state = { unit: name, machine, ...unit.state, hash, launched: isLaunched(unit), ...(silent && { silent }) }
+    const [launched, silent] = [isLaunched(unit), unit.answers === false]
+    const early = launched && isEarly(unit)
+    const state = {
+      unit: name,
+      machine,
+      ...unit.state,
+      hash,
+      launched,
+      ...(silent && { silent }),
+      ...(early && { early }),
+    }
     const before = latest.get(name)
     gone.delete(name)
     latest.set(name, state)
@@ -30,8 +39,13 @@ export function* note(
   }
 }
 
+/** To other machines it would look like one that has run and ended, or like one that answers. */
+const isEarly = ({ state, started, answers }: ManagedUnit): boolean =>
+  state.active === 'inactive' ? !started : state.active === 'active' && answers === 'not-seen'
+
 /** A unit's state has to be published again only if this text has changed. */
-export const textOf = (state: UnitState): string => `${shownOf(state)} ${state.launched} ${state.silent === true}`
+export const textOf = (state: UnitState): string =>
+  `${shownOf(state)} ${state.launched} ${state.silent === true} ${state.early === true}`
 
 const shownOf = ({ load, active, sub, hash }: UnitState): string => `${load} ${active} ${sub} ${hash}`
 

@@ -71,10 +71,11 @@ export class LoadedUnit {
   }
 
   shown(): ManagedUnit {
-    const { active, alive, sub, answers } = this.run
+    const { active, alive, sub, answers, starting } = this.run
     const { options, hash } = this.file
     const state = { load: this.#load(), active, sub }
-    const shown = { name: this.name, hash, options, state, alive, started: this.#startedFrom === this.file }
+    const started = this.#startedFrom === this.file && !(starting && active === 'inactive')
+    const shown = { name: this.name, hash, options, state, alive, started }
     return answers === undefined ? shown : { ...shown, answers }
   }
 

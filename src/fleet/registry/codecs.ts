@@ -128,6 +128,8 @@ export interface UnitState {
   readonly launched: boolean
   /** It runs, has a way to answer, and does not answer yet, or not any more. Ours; fleet's readers pass over it. */
   readonly silent?: boolean | undefined
+  /** It is launched, and has not begun yet, or nobody has looked whether it answers. Ours too. */
+  readonly early?: boolean | undefined
 }
 
 export const encodeUnitState = (state: UnitState): string =>
@@ -139,6 +141,7 @@ export const encodeUnitState = (state: UnitState): string =>
     unitHash: state.hash,
     launched: state.launched,
     ...(state.silent === true && { silent: true }),
+    ...(state.early === true && { early: true }),
   })
 
 /**
@@ -157,5 +160,6 @@ export function decodeUnitState(key: string, unit: UnitName, machine: MachineId,
     hash: fields.text('unitHash'),
     launched: fields.flag('launched'),
     ...(fields.get('silent') === true && { silent: true }),
+    ...(fields.get('early') === true && { early: true }),
   }
 }
