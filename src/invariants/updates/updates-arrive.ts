@@ -42,7 +42,7 @@ export const updatesArrive: Invariant = {
       if (late === undefined || late === 'arrived') continue
       const { says, chanceMs, events } = late
       if (chanceMs >= toleratedMs(view)) return violated({ says: `${says}.`, at: judged.at, events })
-      early ??= `${says}, but had only ${chanceMs} ms for it`
+      early ??= `${says}, but ${chanceMs > 0 ? `had only ${chanceMs} ms for it` : 'its turn was still to come'}`
     }
     return early === undefined ? held(arrived) : undecided(early)
   },
