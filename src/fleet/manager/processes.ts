@@ -49,7 +49,7 @@ export type ProcessRequest =
   | { readonly kind: 'queue-job' }
   | { readonly kind: 'start'; readonly command: Command }
   | { readonly kind: 'wait'; readonly process: ProcessId }
-  | { readonly kind: 'await-answer'; readonly process: ProcessId; readonly last: Answering }
+  | { readonly kind: 'await-answer'; readonly process: ProcessId; readonly last: Answering | undefined }
   | { readonly kind: 'signal'; readonly process: ProcessId; readonly signal: Signal }
   | { readonly kind: 'fence'; readonly process: ProcessId }
 
@@ -79,6 +79,6 @@ export const signal = (process: ProcessId, name: Signal): Call<Outcome<void>> =>
 export const fenceProcess = (process: ProcessId): Call<Outcome<void>> =>
   new Call(PROCESS_PORT, { kind: 'fence', process } satisfies ProcessRequest)
 
-/** Waits until a process answers in another way than it did last; at once where that is so already. */
-export const awaitAnswer = (process: ProcessId, last: Answering): Call<Answering> =>
+/** Waits until a process answers in another way than it did last; at once where that is so already, or there is no `last`. */
+export const awaitAnswer = (process: ProcessId, last?: Answering): Call<Answering> =>
   new Call(PROCESS_PORT, { kind: 'await-answer', process, last } satisfies ProcessRequest)

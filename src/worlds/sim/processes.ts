@@ -156,8 +156,8 @@ export class SimProcesses {
     const process: Process = { id: `p${++this.#started}`, command, program, waiting: [], answers: null, asking: [] }
     this.#processes.set(process.id, process)
     if (role === 'main') this.#observer.up(process.id, command)
+    program.begin() // whoever hears of the start may ask at once whether it answers
     reply.answer(ok(process.id))
-    program.begin()
   }
 
   #wait(process: Process, reply: Reply): void {
@@ -197,7 +197,7 @@ export class SimProcesses {
   }
 }
 
-const isSame = (a: Answering, b: Answering): boolean => JSON.stringify(a) === JSON.stringify(b)
+const isSame = (a: Answering, b: Answering | undefined): boolean => JSON.stringify(a) === JSON.stringify(b)
 
 /** Systemd takes a name, which it looks for where programs are, or an absolute path. */
 const isPath = (path: string): boolean => path !== '' && (path.startsWith('/') || !path.includes('/'))

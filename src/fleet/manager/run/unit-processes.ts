@@ -53,6 +53,8 @@ export class UnitProcesses {
     this.#alive.add(process)
     const following = answered && (yield* spawn(`answers of ${process.id}`, follow(process, answered)))
     yield* spawn(`process ${process.id}`, this.#watch(process, following))
+    // before it is shown as running: one that is silent would pass for one that has nothing to answer with
+    if (answered) process.answers = yield* awaitAnswer(process.id)
     return process
   }
 
