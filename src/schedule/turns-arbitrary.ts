@@ -31,7 +31,7 @@ export function apartInTurns(schedule: Schedule): Schedule {
     }
     case 2:
     case 3:
-      return { ...schedule, topology: lastAfterOthers(topology) }
+      return { ...schedule, topology: lastAfterOthers(schedule) }
     case 4:
       return { ...schedule, steps: [...offItsWindow(schedule, chance), ...schedule.steps] }
     case 5:
@@ -57,9 +57,13 @@ function longer(
 }
 
 /** As it was, where fewer than two machines take updates and their turns. */
-function lastAfterOthers(topology: Topology): Topology {
+function lastAfterOthers({ topology, steps }: Schedule): Topology {
+  // a FleetLock server knows of no order
+  const served = new Set(
+    steps.flatMap((step) => (step.do === 'configure' && step.strategy === 'fleetlock' ? [step.machine] : [])),
+  )
   const updaters = topology.machines.filter(({ channel }) => channel !== undefined)
-  const last = updaters.findLast(({ strategy }) => strategy === 'etcd-lock')
+  const last = updaters.findLast(({ id, strategy }) => strategy === 'etcd-lock' && !served.has(id))
   const after = updaters.flatMap(({ id }) => (id === last?.id ? [] : [id]))
   if (last === undefined || after.length === 0) return topology
   return { machines: topology.machines.map((machine) => (machine === last ? { ...machine, after } : machine)) }

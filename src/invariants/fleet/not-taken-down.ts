@@ -1,16 +1,14 @@
 import { desiredOn } from '../../fleet/placement/desired.ts'
 import { onCall } from '../../fleet/placement/ties.ts'
 import type { Snapshot } from '../../fleet/snapshot.ts'
-import type { Unit } from '../../fleet/unit.ts'
 import { claimsOn, fencedOf, joinedOf, placeOf } from './by-subject.ts'
-import { isStoppedForAnother } from './for-another.ts'
 import { goesDown } from './going-down.ts'
 import { CLOCK_SLACK_MS, heardBy } from '../history/clock-slack.ts'
 import { held, type Invariant, violated } from '../invariant.ts'
 import { clock } from '../history/clock.ts'
 import { behindMs, unitOf, versionsDuring, versionsSince } from './registry-history.ts'
 import type { RegistryVersions } from './registry-version.ts'
-import { type Stop, stopsIn } from './stops.ts'
+import { isSystemdsOwn, type Stop, stopsIn } from './stops.ts'
 import type { View } from '../history/view.ts'
 
 /**
@@ -34,7 +32,7 @@ export const notTakenDown: Invariant = {
       judged++
       const known = versionsBetween(view, joinedAt(view, stop), stop.at)
       if (!isWantedThroughout(known, stop) && !isOnCallThroughout(view, stop)) continue
-      if (hasLimit(unit) || isStoppedForAnother(view, stop)) continue
+      if (isSystemdsOwn(view, stop)) continue
       const says = `${stop.machine} stopped ${stop.unit} at ${clock(stop.at)}, though it was to run there.`
       return violated({ says, at: stop.at, events: [stop.up.id, stop.id] })
     }
@@ -96,9 +94,6 @@ function isOnCallThroughout(view: View, stop: Stop): boolean {
   const before = versionsDuring(view, up.at - behindMs(view), up.at)
   return isOnCall && !before.some(({ snapshot }) => snapshot.jobs.get(unit)?.targetState === 'launched')
 }
-
-/** systemd itself ends what has run for long enough. */
-const hasLimit = ({ options }: Unit): boolean => options.some(({ name }) => name === 'RuntimeMaxSec')
 
 /**
  * On call: it is only to be loaded, and one that is to run has systemd start it. Absent: the machine is not in the registry, and so

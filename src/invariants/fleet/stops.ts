@@ -8,6 +8,7 @@ import { eventsOf } from '../history/kinds.ts'
 import type { View } from '../history/view.ts'
 import { offOf } from './by-subject.ts'
 import { copiesOf, copiesOn, type Copy } from './copies.ts'
+import { isStoppedForAnother } from './for-another.ts'
 import { everyUnitOf, fleetIdOf, unitOf } from './registry-history.ts'
 
 export interface Stop {
@@ -33,6 +34,11 @@ export function* stopsIn(view: View): Generator<Stop> {
   }
   for (const copy of copiesOf(view)) if (!told.has(copy)) yield* untold(view, copy)
 }
+
+/** systemd itself ends what has run for long enough, and stops units for the sake of others. */
+export const isSystemdsOwn = (view: View, stop: Stop): boolean =>
+  unitOf(view, stop.unit, stop.hash)?.options.some(({ name }) => name === 'RuntimeMaxSec') === true ||
+  isStoppedForAnother(view, stop)
 
 /** What systemd shows while it stops a unit. */
 const STOPS: ReadonlySet<string> = new Set(['stop', 'stop-sigterm'])

@@ -1,20 +1,19 @@
 import { desiredOn } from '../../fleet/placement/desired.ts'
 import type { Job, Snapshot } from '../../fleet/snapshot.ts'
-import type { EventOf } from '../../history/event.ts'
 import { claimsOn, fencedOf, placeOf } from './by-subject.ts'
 import { goesDown } from './going-down.ts'
 import { heardBy } from '../history/clock-slack.ts'
 import { held, type Invariant, violated } from '../invariant.ts'
-import { eventsOf } from '../history/kinds.ts'
 import { clock } from '../history/clock.ts'
 import { registryOf, versionsSince } from './registry-history.ts'
+import { isSystemdsOwn, type Stop, stopsIn } from './stops.ts'
 import { memoised } from '../history/memo.ts'
 import type { View } from '../history/view.ts'
 
 /**
  * fleet took an unreadable unit for a missing one, and stopped it (coreos/fleet #1169). Judged when a machine begins to stop
  * a unit that it has claimed: since the claim, a readable record must have said that the unit is not to run there. Stops on a
- * machine that goes down do not count, nor do units that the fence kills.
+ * machine that goes down do not count, nor do units that the fence kills, or that systemd stops by itself.
  */
 export const unknownLeftAlone: Invariant = {
   id: 'unknown-left-alone',
@@ -22,16 +21,16 @@ export const unknownLeftAlone: Invariant = {
   nature: 'safety',
   cases: 'unreadable unit',
   judge(view) {
-    for (const event of eventsOf(view, 'unit.state')) {
-      if (!STOPS.has(event.sub) || !everUnreadable(view).has(event.unit)) continue
-      const { unit, machine, at, id } = event
-      const since = lastClaim(view, event)
+    for (const stop of everUnreadable(view).size === 0 ? [] : stopsIn(view)) {
+      const { unit, machine, at, id } = stop
+      if (!everUnreadable(view).has(unit) || isSystemdsOwn(view, stop)) continue
+      const since = lastClaim(view, stop)
       if (since === undefined) continue
       const known = versionsSince(view, since, heardBy(view, at))
-      const last = known.findLast(({ snapshot }) => isUnknown(event, snapshot))
+      const last = known.findLast(({ snapshot }) => isUnknown(stop, snapshot))
       if (last === undefined) continue
       if (known.some((version) => version.at <= at && version.snapshot.claims.get(unit) !== machine)) continue
-      if (known.some(({ snapshot }) => saysStop(event, snapshot)) || goesDown(view, event)) continue
+      if (known.some(({ snapshot }) => saysStop(stop, snapshot)) || goesDown(view, stop)) continue
       const says = `${machine} stopped ${unit} at ${clock(at)}, though nobody could read what it was to be.`
       return violated({ says, at, events: [id, ...last.events.map((write) => write.id)] })
     }
@@ -64,30 +63,25 @@ function unreadableIn(view: View): ReadonlySet<string> {
 }
 
 /** What nobody could read said nothing, whatever anybody made of it. */
-const saysStop = (shown: Shown, snapshot: Snapshot): boolean => !isUnknown(shown, snapshot) && !isToRun(shown, snapshot)
-
-/** What systemd shows while it stops a unit because it was asked to. */
-const STOPS: ReadonlySet<string> = new Set(['stop', 'stop-sigterm'])
-
-type Shown = EventOf<'unit.state'>
+const saysStop = (stop: Stop, snapshot: Snapshot): boolean => !isUnknown(stop, snapshot) && !isToRun(stop, snapshot)
 
 /** The revision at which the machine got its claim of the file that lies there; undefined: it has none. */
-function lastClaim(view: View, shown: Shown): number | undefined {
-  const { machine, hash, at } = shown
-  const claim = claimsOn(view, placeOf(shown)).lastUntil(at)
+function lastClaim(view: View, stop: Stop): number | undefined {
+  const { machine, hash, at } = stop
+  const claim = claimsOn(view, placeOf(stop)).lastUntil(at)
   if (claim?.hash !== hash) return undefined
   return fencedOf(view, machine).hasBetween(claim.at, at) ? undefined : claim.revision
 }
 
 /** Its target state or its file is there, and cannot be read. */
-function isUnknown({ unit, machine }: Shown, snapshot: Snapshot): boolean {
+function isUnknown({ unit, machine }: Stop, snapshot: Snapshot): boolean {
   const job = snapshot.jobs.get(unit)
   return job !== undefined && job.target === machine && isUnreadable(job)
 }
 
 const isUnreadable = ({ unit, targetState }: Job): boolean => unit === undefined || targetState === undefined
 
-function isToRun({ unit, machine, hash }: Shown, snapshot: Snapshot): boolean {
+function isToRun({ unit, machine, hash }: Stop, snapshot: Snapshot): boolean {
   const { units, unknown } = desiredOn(snapshot, machine)
   const wanted = units.get(unit)
   return unknown.includes(unit) || (wanted?.targetState === 'launched' && wanted.unit.hash === hash)

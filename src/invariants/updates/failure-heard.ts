@@ -38,10 +38,12 @@ function* answersAfter(view: View): Generator<Answer> {
   if (!hasSlots(view)) return
   const open = new Map<MachineId, Failed>()
   const tracks = new Map<MachineId, string>()
-  for (const event of eventsAmong(view, 'update.failed', 'update.refused', 'update.checked')) {
+  for (const event of eventsAmong(view, 'update.failed', 'update.refused', 'update.installed', 'update.checked')) {
     const { machine } = event
     if (event.kind !== 'update.checked') {
-      open.set(machine, event)
+      // an engine that was started again may finish what had failed, and is at it then
+      if (event.kind === 'update.installed') open.delete(machine)
+      else open.set(machine, event)
       continue
     }
     if (event.result === 'no-answer') continue
