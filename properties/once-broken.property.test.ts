@@ -156,3 +156,30 @@ test.each(readdirSync(FILES).map((name) => parseSchedule(readFileSync(new URL(na
 
 const withFleet = (machine: Topology['machines'][number]): Topology['machines'][number] =>
   machine.roles.includes('worker') ? { ...machine, fleet: { metadata: {} } } : machine
+
+test('a machine that comes back to the channel whose update it left is given that again', () => {
+  const left = { on: 'rollout.granted', machine: 'm0' } as const
+  const { judgement, recording } = runTrialNow(
+    simWorld,
+    {
+      ...{ seatrial: 'schedule', version: 1, seed: 0, topology: UPDATING, tuning: QUICK_UPDATES },
+      steps: [
+        { when: { at: 0 }, do: 'publish', version: '1.1.0', channel: 'alpha' },
+        { when: { ...left, plusMs: 100 }, do: 'configure', machine: 'm0', channel: 'beta' },
+        { when: { ...left, plusMs: 200 }, do: 'publish', version: '1.9.0', channel: 'alpha', behaviour: 'missing' },
+        { when: { ...left, plusMs: 300 }, do: 'promote', version: '1.9.0', channel: 'beta' },
+        { when: { ...left, plusMs: 3_000 }, do: 'configure', machine: 'm0', channel: 'alpha' },
+      ],
+    },
+    reference,
+  )
+  expect(violatedBy(judgement)).toEqual([])
+  const answers = recording.events.flatMap((event) =>
+    event.kind === 'update.checked' && event.machine === 'm0' && event.track === 'alpha'
+      ? [event.version ?? event.why]
+      : [],
+  )
+  const denied = answers.indexOf('error-updateInProgressOnInstance')
+  expect(denied).toBeGreaterThan(0)
+  expect(answers[denied + 1]).toBe('1.1.0')
+})

@@ -55,7 +55,7 @@ export const failedWith = (errorCode: number, nextVersion?: string): RequestEven
   ...(nextVersion !== undefined && { nextVersion }),
 })
 
-/** The update is put off: the wait after a payload that did not come is not over. */
+/** The machine is not at the update for now: the wait after a payload that did not come is not over, or it knows of none. */
 export const DEFERRED: RequestEvent = {
   type: EVENT_TYPE.updateComplete,
   result: EVENT_RESULT.updateDeferred,

@@ -31,6 +31,8 @@ export interface Registered {
 const TYPES: ReadonlySet<number> = new Set([3, 13, 14, 800])
 const STEPS: Readonly<Record<string, Status>> = { '13:1': 'Downloading', '14:1': 'Downloaded', '800:1': 'Installed' }
 
+const DEFERRED = '3:9'
+
 /** update_engine's code for "booted the old version again" (action_processor.h). */
 const ROLLED_BACK = 44
 /** Above these bits update_engine flags the circumstances of an error: dev mode, resumed, test image, other URL. */
@@ -51,6 +53,10 @@ export function registerEvent(known: Instance, event: InstanceEvent): Registered
   const pair = `${type}:${result}`
   if (pair === '3:2' && previousVersion === NEVER_UPDATED && !event.needsNoReboot) {
     return ignored(replaced(known, at), `${known.machine} has no past: it is another machine, or has another disk.`)
+  }
+  // It is not downloading after all. The grant stands, and the next check is given the package again.
+  if (pair === DEFERRED && (known.status === 'Downloading' || known.status === 'Downloaded')) {
+    return { instance: moved(instance, 'UpdateGranted', at) }
   }
   const step = pair === '3:1' ? 'Installed' : STEPS[pair]
   if (step === undefined && pair !== '3:2' && !(result === 0 && TYPES.has(type))) {
