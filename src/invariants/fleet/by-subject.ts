@@ -22,13 +22,17 @@ export function timelinesOf<K extends FactKind>(
   return (view, subject) => bySubject(view).get(subject) ?? none
 }
 
-interface OfUnit {
+export interface OfUnit {
   readonly unit: string
   readonly machine: MachineId
 }
 
 /** One unit on one machine, as a subject. */
 export const placeOf = ({ unit, machine }: OfUnit): string => `${unit} ${machine}`
+
+/** The same for what the world saw, which calls a machine by its name and not by its id in the registry. */
+export const placeByFleetId = ({ unit, machine }: OfUnit, view: View): string =>
+  placeOf({ unit, machine: fleetIdOf(view, machine) ?? machine })
 
 /** The id under which the machine's fleet is registered, as a subject. */
 export const byFleetId = ({ machine }: { readonly machine: MachineId }, view: View): MachineId | undefined =>

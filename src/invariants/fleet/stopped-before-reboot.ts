@@ -1,8 +1,7 @@
 import { type Copy, copiesAt } from './copies.ts'
-import { placeOf, timelinesOf } from './by-subject.ts'
+import { placeByFleetId, placeOf, timelinesOf } from './by-subject.ts'
 import { each, type Invariant } from '../invariant.ts'
 import { clock } from '../history/clock.ts'
-import { fleetIdOf } from './registry-history.ts'
 import type { Reboot, View } from '../history/view.ts'
 
 interface Running {
@@ -24,7 +23,7 @@ export const stoppedBeforeReboot: Invariant = {
       if (end?.kind !== 'machine.off' || end.why !== 'reboot') return undefined
       if (end.at - started.at >= (view.tuning.fleet?.drainMs ?? 0)) return undefined
       // The machine may have shown that it stops, though nobody saw its process end any more.
-      const place = placeOf({ unit, machine: fleetIdOf(view, machine) ?? machine })
+      const place = placeByFleetId({ unit, machine }, view)
       if (shownOf(view, place).hasBetween(started.at, end.at)) return undefined
       return {
         says: `${machine} rebooted at ${clock(end.at)} while ${unit} ran, which it had not stopped.`,

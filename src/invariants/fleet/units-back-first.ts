@@ -12,7 +12,7 @@ import { eventsAmong } from '../history/kinds.ts'
 import { toldBy } from '../history/told-by.ts'
 import type { View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
-import { joinedOf, placeOf, timelinesOf } from './by-subject.ts'
+import { joinedOf, type OfUnit, placeByFleetId, placeOf, timelinesOf } from './by-subject.ts'
 import { copiesAt } from './copies.ts'
 import { hasPlaceFor, isPlain, isToHavePlace } from './places.ts'
 import { fleetIdOf, registryAsOf, registryDuring, sharesId } from './registry-history.ts'
@@ -135,7 +135,7 @@ function notServing(view: View, { up, id, from, until, during }: Absence): strin
  * Its one process has just come up, is known not to answer, and does later. An app that is broken is not waited for, nor one that takes
  * long, nor one of which nobody knows what it is to answer with.
  */
-function isStarting(view: View, place: Place, from: number, until: number): boolean {
+function isStarting(view: View, place: OfUnit, from: number, until: number): boolean {
   const [up, ...others] = upOn(view, placeOf(place)).between(from, until)
   const { goodAfterMs, callTimeoutMs } = view.tuning
   if (up === undefined || others.length > 0 || until - up.at >= goodAfterMs + callTimeoutMs) return false
@@ -146,7 +146,7 @@ function isStarting(view: View, place: Place, from: number, until: number): bool
   return said?.kind === 'store.put' && said.at >= up.at && isSilent(said, place)
 }
 
-function isSilent({ key, value }: EventOf<'store.put'>, { unit, machine }: Place): boolean {
+function isSilent({ key, value }: EventOf<'store.put'>, { unit, machine }: OfUnit): boolean {
   try {
     return decodeUnitState(key, unit, machine, value).silent === true
   } catch (error) {
@@ -155,12 +155,7 @@ function isSilent({ key, value }: EventOf<'store.put'>, { unit, machine }: Place
   }
 }
 
-interface Place {
-  readonly unit: string
-  readonly machine: MachineId
-}
-
-function hasComeUp(view: View, place: Place, from: number, until: number): boolean {
+function hasComeUp(view: View, place: OfUnit, from: number, until: number): boolean {
   const [name, at] = [placeOf(place), until + CLOCK_SLACK_MS]
   return (
     upOn(view, name).hasBetween(from, at) ||
@@ -169,12 +164,8 @@ function hasComeUp(view: View, place: Place, from: number, until: number): boole
   )
 }
 
-const upOn = timelinesOf('unit.up', ({ unit, machine }, view) =>
-  placeOf({ unit, machine: fleetIdOf(view, machine) ?? machine }),
-)
-const answersOn = timelinesOf('unit.answers', ({ unit, machine }, view) =>
-  placeOf({ unit, machine: fleetIdOf(view, machine) ?? machine }),
-)
+const upOn = timelinesOf('unit.up', placeByFleetId)
+const answersOn = timelinesOf('unit.answers', placeByFleetId)
 const taskFailedOn = timelinesOf('unit.task-failed', placeOf)
 const stateOn = timelinesOf('unit.state', placeOf)
 

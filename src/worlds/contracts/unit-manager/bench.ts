@@ -47,9 +47,6 @@ export const service = (...lines: readonly string[]): string => ['[Service]', ..
 export const unit = (about: readonly string[], ...lines: readonly string[]): string =>
   ['[Unit]', ...about, service(...lines)].join('\n')
 
-/** It runs until it is stopped, and does not mind how. */
-export const SLEEPS = 'ExecStart=/bin/sleep infinity'
-
 /** A command that takes CLEARLY_MS. No test counts on seeing it at work: a busy machine may look too late. */
 export const BRIEFLY = `/bin/sleep ${CLEARLY_MS / 1_000}`
 
@@ -57,6 +54,9 @@ export const BRIEFLY = `/bin/sleep ${CLEARLY_MS / 1_000}`
 export const ENDLESSLY = '/bin/sleep infinity'
 
 export const PATIENT = 'TimeoutSec=600'
+
+/** It runs until it is stopped, and does not mind how. */
+export const SLEEPS = `ExecStart=${ENDLESSLY}`
 
 /** Such as `active/running`; `gone`: its file is not there. */
 export type Shown = string
