@@ -12,6 +12,7 @@ const platform: Platform = {
   openUpdates: (config) =>
     openUpdateService(config, {
       ...SERVER_RULES,
+      registerEvent: (known, { boot: _, ...event }) => SERVER_RULES.registerEvent(known, event),
       decide(question) {
         const decision = SERVER_RULES.decide(question)
         const { grantedBoot } = question.instance

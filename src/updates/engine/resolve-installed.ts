@@ -49,7 +49,7 @@ export function* resolveInstalled(run: EngineRun): Program<void> {
 
 /**
  * Records and reports the installed update once more, since the engine that installed it may have crashed before it did so. On
- * a later boot the server is not told: it would take the machine for one that fell back. It is told when it offers the update
+ * a later boot the server is not told: it may take the machine for one that fell back. It is told when it offers the update
  * again.
  */
 function* awaitReboot(run: EngineRun, { slot, version, boot }: InstalledUpdate): Program<void> {

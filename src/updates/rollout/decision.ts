@@ -5,7 +5,7 @@
 
 import { type Catalogue, channelOf, type Group, groupOf, isOfferable, type Package, packageOf } from './catalogue.ts'
 import type { Statistics } from './counts.ts'
-import { type Instance, isLaterBoot, moved, runsGranted } from './instance.ts'
+import { inBoot, type Instance, isLaterBoot, moved, runsGranted } from './instance.ts'
 import { type PolicyDenial, rolloutVerdict } from './rollout.ts'
 import { compareVersions, isNewer } from '../version.ts'
 
@@ -155,15 +155,13 @@ function grantedBefore(question: Question, group: Group): Decision {
   if (release === undefined || !isOfferable(release, group.channel)) {
     return inItsPlace(question, group, instance.version) ?? complete('recalled')
   }
-  const again = moved(instance, 'UpdateGranted', at)
-  const sameBoot = boot === undefined || boot === instance.grantedBoot
-  return { kind: 'again', package: release, instance: sameBoot ? again : { ...again, grantedBoot: boot } }
+  return { kind: 'again', package: release, instance: inBoot(moved(instance, 'UpdateGranted', at), boot) }
 }
 
 function granted({ instance, boot, at }: Question, release: Package): Instance {
   const { grantedBoot: _, ...rest } = moved(instance, 'UpdateGranted', at)
   const grant = { ...rest, updateInProgress: true, grantedAt: at, lastUpdateVersion: release.version }
-  return boot === undefined ? grant : { ...grant, grantedBoot: boot }
+  return inBoot(grant, boot)
 }
 
 const denied = (instance: Instance, reason: Denial): Decision => ({ kind: 'denied', reason, onHold: false, instance })

@@ -1,7 +1,7 @@
 // What a machine reports of its update, and what that does to it (nebraska, backend/pkg/api/events.go). The order of
 // events is not enforced: what was lost on the way must not keep the later ones from counting.
 
-import { type Activity, fallenBack, type Instance, moved, replaced, type Status } from './instance.ts'
+import { type Activity, fallenBack, inBoot, type Instance, moved, replaced, type Status } from './instance.ts'
 import { isNewer, isVersion, NEVER_UPDATED } from '../version.ts'
 
 /** An Omaha event: type and result are the protocol's numbers. */
@@ -14,6 +14,8 @@ export interface InstanceEvent {
   readonly nextVersion?: string
   /** The version that the machine runs while it reports, if the request says so. */
   readonly version?: string
+  /** Names the boot that reports, if the request says so. */
+  readonly boot?: string
   /** With or without update_engine's flag bits; some clients send the number with its sign. */
   readonly errorCode?: number
   /** It is about an application that runs its update once that is installed, without a reboot. */
@@ -67,6 +69,8 @@ export function registerEvent(known: Instance, event: InstanceEvent): Registered
   if (rolledBack) return failed(instance, at, 'rolled-back')
   if (result === 0) return failed(instance, at, 'error')
   if (pair === '3:1' && event.needsNoReboot) return completed(instance, at)
+  // What it runs in the boot that says so is no fallback, whenever it was granted the update: it may have been on another track since.
+  if (step === 'Installed') return { instance: inBoot(moved(instance, step, at), event.boot) }
   if (step !== undefined) return { instance: moved(instance, step, at) }
   return rebooted(instance, event)
 }

@@ -45,7 +45,7 @@ export interface Instance extends Traits {
   /** A grant is open: it holds a slot until its time is up. */
   readonly updateInProgress: boolean
   readonly grantedAt?: number
-  /** The boot in which it was last given the granted package; missing when the machine did not name its boot. */
+  /** The boot in which it was last given the granted package, or said that it had installed it; missing when the machine did not name its boot. */
   readonly grantedBoot?: string
   /** The version of its last grant. */
   readonly lastUpdateVersion?: string
@@ -125,6 +125,10 @@ const CHECK_RESOLUTION_MS = 5 * 60_000
 /** Whether the boot is known to be another one than that of the grant. */
 export const isLaterBoot = ({ grantedBoot }: Instance, boot: string | undefined): boolean =>
   boot !== undefined && grantedBoot !== undefined && boot !== grantedBoot
+
+/** The instance of a machine that is at its update in this boot, if it names one. */
+export const inBoot = (instance: Instance, boot: string | undefined): Instance =>
+  boot === undefined || boot === instance.grantedBoot ? instance : { ...instance, grantedBoot: boot }
 
 /** Whether it runs what it was granted last, or something newer. */
 export const runsGranted = ({ version, lastUpdateVersion }: Instance): boolean =>

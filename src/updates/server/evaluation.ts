@@ -21,7 +21,7 @@ export interface CheckInRequest {
   readonly boot?: string
   readonly traits?: Traits
   /** In the order in which they happened. */
-  readonly events: readonly Omit<InstanceEvent, 'at' | 'version'>[]
+  readonly events: readonly Omit<InstanceEvent, 'at' | 'version' | 'boot'>[]
   /** False: it only reports. */
   readonly wantsUpdate: boolean
   /** It is no machine, but a server that offers the same releases; whether it can be told of floors. */
@@ -93,7 +93,7 @@ class Evaluating {
     let before = known
     let runs = version
     for (const event of known === undefined ? [] : events) {
-      const registered = this.#rules.registerEvent(before as Instance, { ...event, version, at })
+      const registered = this.#rules.registerEvent(before as Instance, { ...event, version, at, ...named })
       before = registered.instance
       // Its version is news to an application that says in the same breath that the update has ended.
       if (event.needsNoReboot && registered.activity?.kind === 'update-succeeded') runs = before.version

@@ -8,6 +8,7 @@
 import type { RolloutFact } from '../../history/event.ts'
 import { now, type Outcome, type Program, random, record, sleep } from '../../runtime/operation.ts'
 import { type TxnAnswer, txn } from '../../store/contract.ts'
+import { groupOf } from '../rollout/catalogue.ts'
 import { Batch, type Decided, type Renamed } from './batch.ts'
 import type { CheckInRequest } from './evaluation.ts'
 import { encodeInstance } from './instance-codec.ts'
@@ -139,12 +140,18 @@ const MAX_COMMITS = 1_000
 
 /** The answer to a request whose transaction was stored after all, though its answer got lost. */
 function storedBefore(
-  { keys, instances }: TrackState,
+  { keys, instances, catalogue }: TrackState,
   request: CheckInRequest,
   lost: readonly Decided[],
 ): Decided | undefined {
   const known = instances.get(keys.instance(request.track, request.machine))
   if (known === undefined || lost.length === 0) return undefined
   const document = encodeInstance(known)
-  return lost.find((each) => each.request === request && each.document === document)
+  const isStopped = groupOf(catalogue, request.track)?.policy.updatesEnabled === false
+  // A check that only stops the group leaves the machine's document as it was, stored or not.
+  return lost.find((each) => each.request === request && each.document === document && (isStopped || !stops(each)))
+}
+
+function stops({ evaluation }: Decided): boolean {
+  return evaluation?.facts.some(({ kind }) => kind === 'rollout.stopped') ?? false
 }
