@@ -56,9 +56,11 @@ export class UnitProcesses {
         }
         return this.#running.get(id)?.delete(event.machine) === true
       }
-      case 'fleet.joined':
+      case 'fleet.joined': {
+        const before = this.#joined.get(event.machine)
         this.#joined.set(event.machine, toldBy(event))
-        return false
+        return before !== undefined && before !== toldBy(event)
+      }
       case 'fleet.fenced':
         this.#fenced.set(event.machine, new Set(event.units))
         return true
@@ -90,9 +92,12 @@ export class UnitProcesses {
     return tried
   }
 
-  /** The processes on the machines with this id. */
+  /** The processes on the machine that has this id. Its twin has no session, and so leaves its global units as they are. */
   *on(id: MachineId): Generator<Up> {
-    for (const processes of this.#running.get(id)?.values() ?? []) yield* processes.values()
+    const joined = this.#joined.get(id)
+    for (const [machine, processes] of this.#running.get(id) ?? []) {
+      if (joined === undefined || joined === machine || this.#idOf(joined) !== id) yield* processes.values()
+    }
   }
 
   runs(id: MachineId, unit: string): boolean {
