@@ -1,11 +1,11 @@
 import type { MachineId } from '../../history/event.ts'
 import type { Semaphore } from '../../locksmith/semaphore.ts'
-import { machineOf, strategyOf, hasFleetLock } from '../../machine/topology.ts'
+import { machineOf, type MachineSpec, strategyOf, hasFleetLock } from '../../machine/topology.ts'
 import { hasHours } from '../../machine/window.ts'
 import { isCalm } from '../history/calm.ts'
 import { clock } from '../history/clock.ts'
 import { inForce } from '../history/configurations.ts'
-import { eventsAmong } from '../history/kinds.ts'
+import { eventsAmong, eventsOf } from '../history/kinds.ts'
 import { memoised } from '../history/memo.ts'
 import { Timeline } from '../history/timeline.ts'
 import type { View } from '../history/view.ts'
@@ -64,9 +64,20 @@ function* needsOf(view: View, withinMs: number): Generator<{ readonly need: Rebo
     )
       continue
     if (!isFree(view, spec.id, group, at, Math.min(until, begunAt))) continue
+    if (begunAt > until && mayBackOff(view, now, at)) continue
     // its reboot is the first thing that disturbs the cluster
     if (begunAt <= until || isCalm(view, at, until)) yield { need, begunAt }
   }
+}
+
+/**
+ * An idle machine makes sure that it has no slot. After an outage it may be in a long pause between two tries at that. What a FleetLock
+ * server was asked and did not hear, no history shows.
+ */
+function mayBackOff(view: View, { id, strategy }: MachineSpec, at: number): boolean {
+  const since = at - view.tuning.lockBackoffMaxMs - view.tuning.callTimeoutMs
+  if (strategy === 'fleetlock') return !isCalm(view, since, at)
+  return eventsOf(view, 'lock.unread').some((event) => event.by === id && since <= event.at && event.at <= at)
 }
 
 /** What ends a need: the reboot itself, or the machine's end. */
