@@ -104,8 +104,8 @@ function* acquireInWindow(context: MachineContext, client: FleetLockClient, repo
   const window = windowOf(spec)
   const when = { ...(window ? { window } : {}), startsAt, reconcileMs: tuning.reconcileMs }
   for (;;) {
-    const closesAt = yield* untilOpen(when, whenDue(reports.next, reports.make))
-    const opening = { isOpen: () => isOpenNow(when), closed: () => until(closesAt) }
+    yield* untilOpen(when, whenDue(reports.next, reports.make))
+    const opening = { isOpen: () => isOpenNow(when), closed: () => untilClosed(when) }
     const grantedAt = yield* acquireUntilGranted(client, opening)
     if (grantedAt !== undefined && (yield* isOpenNow(when))) return
     yield* record<LockFact>({ kind: 'lock.window-closed', machine: spec.id, held: grantedAt !== undefined })
@@ -113,9 +113,11 @@ function* acquireInWindow(context: MachineContext, client: FleetLockClient, repo
   }
 }
 
-/** @param at by the wall clock */
-function* until(at: number): Program<void> {
-  yield* sleep(at - (yield* wallClock()))
+/** Of the window that is open now: the clock may have been set into another one than that in which the machine began to ask. */
+function* untilClosed(when: Parameters<typeof untilOpen>[0]): Program<void> {
+  if (!(yield* isOpenNow(when))) return
+  const closesAt = yield* untilOpen(when)
+  yield* sleep(closesAt - (yield* wallClock()))
 }
 
 function clientOf({ spec, tuning, underway }: MachineContext): FleetLockClient {
