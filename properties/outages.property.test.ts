@@ -90,3 +90,29 @@ test('a long one closes the fence, which must leave a global unit alone', () => 
   const killed = recording.events.map((event) => (event.kind === 'fleet.fenced' ? { ...event, units: [unit] } : event))
   expect(violatedBy(judge(schedule, killed))).toContain(ID)
 })
+
+test('a daemon that is back at once costs no unit its life, and one that is killed in silence is seen', () => {
+  const { steps: _, ...setting } = cutOff(0, 1)
+  const schedule: Schedule = {
+    ...setting,
+    steps: [
+      { when: { at: 0 }, do: 'start-unit', machine: 'm0', unit, file: '[Service]\nExecStart=/usr/bin/app\n' },
+      { when: { at: 60_000 }, do: 'crash-daemon', machine: 'm0', daemon: 'fleet', forMs: 100 },
+    ],
+  }
+  const killsAtStart: Platform = {
+    ...reference,
+    fleet: {
+      ...FLEET,
+      *agent(parts) {
+        yield* parts.manager.allow(new Set([unit]), () => -Infinity)
+        yield* FLEET.agent(parts)
+      },
+    },
+  }
+  const [sound, killing] = [reference, killsAtStart].map((platform) =>
+    violatedBy(runTrialNow(simWorld, schedule, platform).judgement),
+  )
+  expect(sound).toEqual([])
+  expect(killing).toEqual([ID])
+})

@@ -7,7 +7,7 @@ import type { View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
 import { areInConflict } from '../rules/units.ts'
 import { hasPlaceFor, isPlain } from './places.ts'
-import { registryDuring, registryOf } from './registry-history.ts'
+import { heardSince, registryDuring, registryOf, versionsDuring } from './registry-history.ts'
 
 /**
  * fleet knows nothing of what units need, and counts them. An engine goes by what was so a moment ago, and by what it is about
@@ -25,8 +25,10 @@ export const leastLoaded: Invariant = {
       const lighterBy = (most: number): readonly MachineId[] =>
         load <= most ? [] : [...registry.machines.keys()].filter((id) => load - loadOf(id) > most)
       if (lighterBy(unsure).length === 0) return undefined
-      const lighter = lighterBy(unsure + choosyGlobals(registry))
-      const known = lighter.length === 0 ? [] : registryDuring(view, at - lagOf(view), at)
+      const since = heardSince(view, at)
+      const unheard = [...versionsDuring(view, since, at - lagOf(view))].filter((each) => each.at > since)
+      const lighter = lighterBy(unsure + unheard.flatMap(({ jobs }) => jobs).length + choosyGlobals(registry))
+      const known = lighter.length === 0 ? [] : registryDuring(view, since, at)
       if (!known.every(isPlain)) return undefined
       const better = lighter.find((id) => known.every((each) => hasPlaceFor(each, unit, id)))
       if (better === undefined) return undefined
@@ -48,7 +50,7 @@ interface Placed {
   readonly unsure: number
 }
 
-/** An engine hears of a write within a call's time, and makes its own within another. */
+/** Undisturbed, an engine hears of a write within a call's time, and makes its own within another. */
 const lagOf = ({ tuning }: View): number => 2 * tuning.callTimeoutMs
 
 /** Those that need no other unit on their machine: these have no choice. */

@@ -35,6 +35,17 @@ export function* stopsIn(view: View): Generator<Stop> {
   for (const copy of copiesOf(view)) if (!told.has(copy)) yield* untold(view, copy)
 }
 
+/** Running units that their machine killed without asking them to end, as a fence does. */
+export function* killsIn(view: View): Generator<EventOf<'unit.state'>> {
+  for (const event of eventsOf(view, 'unit.state')) {
+    if (event.sub !== 'stop-sigkill') continue
+    const [copy] = copiesOn(view, event.unit, event.machine).around(event.at)
+    if (copy?.end?.kind !== 'unit.down' || copy.end.asked === true || copy.end.at < event.at) continue
+    const file = unitOf(view, event.unit, event.hash)
+    if (file !== undefined && isLeftAlone(view, file)) yield event
+  }
+}
+
 /** systemd itself ends what has run for long enough, and stops units for the sake of others. */
 export const isSystemdsOwn = (view: View, stop: Stop): boolean =>
   unitOf(view, stop.unit, stop.hash)?.options.some(({ name }) => name === 'RuntimeMaxSec') === true ||
