@@ -3,18 +3,12 @@
 
 import { reboots } from '../actions/ask-reboot.ts'
 import { fleetOf, membersOf } from '../machine/topology.ts'
+import { numbersFrom } from './chance.ts'
 import type { Schedule, Step } from './schedule.ts'
-import { scattered } from './turns-arbitrary.ts'
 
 const CHANGES = ['start-unit', 'stop-unit', 'unload-unit', 'destroy-unit'] as const
 
 type Start = Extract<Step, { readonly do: 'start-unit' }>
-
-/** Gives one number after the other, each below a limit of its own. */
-export function numbersFrom(chance: number): (most: number) => number {
-  let last = chance
-  return (most) => (last = scattered(last)) % Math.max(1, most)
-}
 
 /**
  * One of the schedule's own units is changed so, and then it is started again, or another one is.

@@ -5,17 +5,20 @@
 
 import { reboots } from '../actions/ask-reboot.ts'
 import { spare, sparing } from '../actions/set-max.ts'
-import { fleetOf, hasFleet, machineOf, membersOf, updatersOf } from '../machine/topology.ts'
+import { hasFleet, membersOf } from '../machine/topology.ts'
+import { below, scattered } from './chance.ts'
 import { changedWhileHeldUp, rebootedWhileHeldUp } from './held-up-arbitrary.ts'
+import { askedTogether, forgotten, leavesUnheard } from './late-units-arbitrary.ts'
+import { diskInDoubt, powerFailsAgain, replacedAfterFallback } from './late-updates-arbitrary.ts'
 import { movedAndBack } from './other-channel-arbitrary.ts'
 import type { Schedule, Step } from './schedule.ts'
-import { scattered } from './turns-arbitrary.ts'
 
 /**
- * One schedule in so many has a lowered limit, and of those that run units one a store that forgets, and one a store that dawdles.
+ * One schedule in so many has a lowered limit, or a disk that does not answer. Of those that run units one has a store that forgets,
+ * one a store that dawdles, and one an order for all units at once.
  * In as many without units an operator reboots a machine by hand, or moves one that updates itself to another group, and in as many a
  * machine reboots twice while it gives its lock back. In a few of the others the store loses a member, a machine its power again and again,
- * one leaves for good and is not heard, or one follows another channel for a while.
+ * one leaves for good and is not heard, one is replaced after a fallback, or one follows another channel for a while.
  */
 const EACH = 4
 
@@ -24,6 +27,9 @@ export function withLateChanges(schedule: Schedule): Schedule {
   const late = [
     ...joined(schedule, chance),
     ...(chance % EACH === 0 ? lowered(schedule, chance) : []),
+    ...(chance % EACH === 0 ? askedTogether(schedule, chance) : []),
+    ...(chance % EACH === 0 ? diskInDoubt(schedule, chance) : []),
+    ...(chance % (4 * EACH) === 1 ? replacedAfterFallback(schedule, chance) : []),
     ...(chance % EACH === 1 ? forgotten(schedule, chance) : []),
     ...(chance % EACH === 1 && !hasFleet(schedule.topology) ? rebootedWhileHeldUp(schedule, chance) : []),
     ...(chance % EACH === 2 && !hasFleet(schedule.topology) ? byOperators(schedule, chance) : []),
@@ -35,9 +41,6 @@ export function withLateChanges(schedule: Schedule): Schedule {
   ]
   return late.length === 0 ? schedule : { ...schedule, steps: [...schedule.steps, ...late] }
 }
-
-/** A number below `most`, another one for each `salt`. */
-const below = (most: number, chance: number, salt: number): number => scattered(chance + salt) % Math.max(1, most)
 
 /** A machine that stands by is there to be added. */
 function joined({ topology, tuning, steps }: Schedule, chance: number): readonly Step[] {
@@ -76,22 +79,6 @@ function lowered({ topology, tuning }: Schedule, chance: number): readonly Step[
   ]
 }
 
-/** A unit is destroyed while one of the machines cannot hear of it, and when that one is back the store cannot tell it any more. */
-function forgotten({ topology, tuning: { callTimeoutMs }, steps }: Schedule, chance: number): readonly Step[] {
-  const machines = fleetOf(topology).filter((id) => topology.machines.every((spec) => spec.id !== id || !spec.spare))
-  const from = below(machines.length, chance, 5)
-  const [machine, through] = [...machines.slice(from), ...machines.slice(0, from)]
-  const made = steps.flatMap((step) => (step.do === 'start-unit' ? [step.unit] : []))
-  const unit = made[below(made.length, chance, 6)]
-  if (machine === undefined || through === undefined || unit === undefined) return []
-  const at = 4 * callTimeoutMs + below(4 * callTimeoutMs, chance, 7)
-  return [
-    { when: { at }, do: 'cut', machine, direction: 'both', forMs: Math.ceil(3.5 * callTimeoutMs) },
-    { when: { at: at + Math.ceil(callTimeoutMs / 2) }, do: 'destroy-unit', machine: through, unit },
-    { when: { at: at + callTimeoutMs }, do: 'compact' },
-  ]
-}
-
 /** A machine is lost for good with its member of the store, which whoever asked that one has to notice; then others are to reboot. */
 function memberLost({ topology, tuning: { callTimeoutMs }, steps }: Schedule, chance: number): readonly Step[] {
   const members = membersOf(topology)
@@ -107,39 +94,6 @@ function memberLost({ topology, tuning: { callTimeoutMs }, steps }: Schedule, ch
     ...(machine === undefined
       ? []
       : [{ when: { at: at + 2 * callTimeoutMs }, do: 'ask-reboot', machine } satisfies Step]),
-  ]
-}
-
-/** The power fails as often as a new release may be tried, each time before the boot can be good. One that was good before stays. */
-function powerFailsAgain({ topology, tuning }: Schedule, chance: number): readonly Step[] {
-  const machines = updatersOf(topology)
-  const machine = machines[below(machines.length, chance, 19)]
-  if (machine === undefined) return []
-  const { bootMs, goodAfterMs, callTimeoutMs, updates } = tuning
-  const forMs = 1 + below(bootMs, chance, 20)
-  const eachMs = forMs + bootMs + below(goodAfterMs, chance, 21)
-  const from = below(8 * callTimeoutMs, chance, 22)
-  const times = (updates?.bootTries ?? 1) + below(3, chance, 23)
-  return Array.from({ length: times }, (_, index) => ({
-    when: { at: from + index * eachMs },
-    ...{ do: 'power-cut', machine, forMs },
-  }))
-}
-
-/** A machine is removed for good, and some of what it says last is lost: it cannot give back all that it has. */
-function leavesUnheard({ topology, tuning: { callTimeoutMs } }: Schedule, chance: number): readonly Step[] {
-  const members = membersOf(topology)
-  const workers = fleetOf(topology).filter((id) => !members.includes(id) && !machineOf(topology, id)?.spare)
-  const machine = workers[below(workers.length, chance, 24)]
-  if (machine === undefined || workers.length < 2) return []
-  const at = 4 * callTimeoutMs + below(8 * callTimeoutMs, chance, 25)
-  return [
-    { when: { at }, do: 'remove-machine', machine },
-    {
-      when: { at: at + below(Math.ceil(callTimeoutMs / 4), chance, 26) },
-      ...{ do: 'lose-answer', machine, calls: 'writes', applied: false, count: 1 + below(3, chance, 27) },
-      forMs: callTimeoutMs,
-    },
   ]
 }
 

@@ -4,7 +4,7 @@
 import { LADDER } from '../actions/versions.ts'
 import { turnMs } from '../machine/tuning.ts'
 import { CHANNEL_ORDER } from '../updates/rollout/catalogue.ts'
-import { numbersFrom } from './held-up-arbitrary.ts'
+import { numbersFrom } from './chance.ts'
 import type { Schedule, Step, TriggerEvent } from './schedule.ts'
 
 const MOMENTS: readonly TriggerEvent[] = ['rollout.granted', 'update.installed', 'boot.good']

@@ -3,7 +3,7 @@
 
 import type { MachineSpec } from '../machine/topology.ts'
 import type { Schedule } from './schedule.ts'
-import { scattered } from './turns-arbitrary.ts'
+import { scattered } from './chance.ts'
 
 /** One in so many of the machines that are added. */
 const EACH = 4

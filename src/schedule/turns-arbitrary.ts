@@ -5,6 +5,7 @@
 import { reboots } from '../actions/ask-reboot.ts'
 import { hasFleet, type MachineSpec, majorityOf, membersOf, type Topology } from '../machine/topology.ts'
 import { edgesOf } from './own-times.ts'
+import { scattered } from './chance.ts'
 import type { Schedule, Step } from './schedule.ts'
 
 /** One cluster in so many is of each kind. Whatever delays reboots hides what happens when they follow each other closely. */
@@ -40,9 +41,6 @@ export function apartInTurns(schedule: Schedule): Schedule {
       return schedule
   }
 }
-
-/** Neighbours among seeds have nothing in common, and small ones are drawn often. */
-export const scattered = (seed: number): number => (Math.imul(seed + 1, 0x9e3779b1) >>> 0) >>> 8
 
 /** @param longerMs by so much each turn takes longer. All have to fit in before the trial is judged, also those of a second release */
 function longer(

@@ -1,0 +1,14 @@
+// Choices that follow from a schedule's own seed. They take no draw from fast-check, so a new one leaves all others as they were.
+
+/** Neighbours among seeds have nothing in common, and small ones are drawn often. */
+export const scattered = (seed: number): number => (Math.imul(seed + 1, 0x9e3779b1) >>> 0) >>> 8
+
+/** A number below `most`, another one for each `salt`. */
+export const below = (most: number, chance: number, salt: number): number =>
+  scattered(chance + salt) % Math.max(1, most)
+
+/** Gives one number after the other, each below a limit of its own. */
+export function numbersFrom(chance: number): (most: number) => number {
+  let last = chance
+  return (most) => (last = scattered(last)) % Math.max(1, most)
+}

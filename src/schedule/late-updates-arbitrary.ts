@@ -1,0 +1,61 @@
+// Late changes (late-changes-arbitrary.ts) to schedules in which machines update themselves.
+
+import { reboots } from '../actions/ask-reboot.ts'
+import { updatersOf } from '../machine/topology.ts'
+import { below } from './chance.ts'
+import { notApplicable } from './kinds.ts'
+import type { Schedule, Step } from './schedule.ts'
+
+/** The power fails as often as a new release may be tried, each time before the boot can be good. One that was good before stays. */
+export function powerFailsAgain({ topology, tuning }: Schedule, chance: number): readonly Step[] {
+  const machines = updatersOf(topology)
+  const machine = machines[below(machines.length, chance, 19)]
+  if (machine === undefined) return []
+  const { bootMs, goodAfterMs, callTimeoutMs, updates } = tuning
+  const forMs = 1 + below(bootMs, chance, 20)
+  const eachMs = forMs + bootMs + below(goodAfterMs, chance, 21)
+  const from = below(8 * callTimeoutMs, chance, 22)
+  const times = (updates?.bootTries ?? 1) + below(3, chance, 23)
+  return Array.from({ length: times }, (_, index) => ({
+    when: { at: from + index * eachMs },
+    ...{ do: 'power-cut', machine, forMs },
+  }))
+}
+
+/** The boot order changes after each of the first, and by each of the second the machine has said how that went. */
+const ORDER_CHANGES = [
+  ['slot.written', 'update.failed'],
+  ['boot.slot', 'boot.good'],
+] as const
+
+/** A disk does not say what became of one of the writes that change the boot order. A reboot then shows what it holds. */
+export function diskInDoubt({ topology, tuning }: Schedule, chance: number): readonly Step[] {
+  const machines = updatersOf(topology).filter((id) => reboots(topology).includes(id))
+  const machine = machines[below(machines.length, chance, 40)]
+  const [on, told] = ORDER_CHANGES[below(ORDER_CHANGES.length, chance, 41)] ?? []
+  if (machine === undefined || on === undefined) return []
+  return [
+    {
+      when: { on, machine, plusMs: 0 },
+      ...{ do: 'lose-answer', machine, calls: 'disk', applied: below(2, chance, 42) === 0, count: 1 },
+      ...(below(2, chance, 43) === 0 && { oneIn: 2 }),
+      forMs: tuning.goodAfterMs + tuning.callTimeoutMs,
+    },
+    { when: { on: told, machine, plusMs: 0 }, do: 'ask-reboot', machine },
+  ]
+}
+
+/** A machine loses its power in a trial boot, and once it has told of its fallback an operator builds it anew. */
+export function replacedAfterFallback({ topology, tuning }: Schedule, chance: number): readonly Step[] {
+  const machines = updatersOf(topology)
+  const machine = machines[below(machines.length, chance, 44)]
+  if (machine === undefined) return []
+  const { bootMs, goodAfterMs, callTimeoutMs } = tuning
+  const forMs = 1 + below(bootMs, chance, 45)
+  const replaced = { do: 'replace-machine', machine, forMs } as const
+  if (notApplicable(replaced, topology) !== undefined) return []
+  return [
+    { when: { on: 'boot.slot', machine, plusMs: below(goodAfterMs, chance, 46) }, do: 'power-cut', machine, forMs },
+    { when: { on: 'update.rolled-back', machine, plusMs: below(callTimeoutMs, chance, 47) }, ...replaced },
+  ]
+}
