@@ -11,7 +11,7 @@ import type { FleetFact, MachineId } from '../../history/event.ts'
 import { type Program, record } from '../../runtime/operation.ts'
 import { type Compare, type Delete, type Put, txn } from '../../store/contract.ts'
 import type { Command } from '../placement/decision.ts'
-import { jobKey, presenceKey } from '../registry/keys.ts'
+import { jobKey, lastPresenceKey, presenceKey } from '../registry/keys.ts'
 import type { Job, Snapshot } from '../snapshot.ts'
 import type { UnitName } from '../unit.ts'
 import type { EngineRules } from './rules.ts'
@@ -69,14 +69,16 @@ function writeOf(command: Command, snapshot: Snapshot, term: Term, rules: Engine
 
 /**
  * An engine whose member was held up may have heard that a machine left or that a unit is not to run, and not yet that it is
- * back, or is to run again. A unit is taken from its machine only if that is so now.
+ * back (and perhaps lost again), or is to run again. A unit is taken from its machine only if that is so now.
  */
 function stillSo({ kind, unit, machine }: Command, { targetState }: Job, { machines }: Snapshot): readonly Compare[] {
   if (kind !== 'unschedule') return []
-  if (!machines.has(machine)) return [{ target: 'mod-revision', key: presenceKey(machine), relation: '=', operand: 0 }]
+  if (!machines.has(machine)) return [presenceKey(machine), lastPresenceKey(machine)].map(isAbsent)
   if (targetState !== 'inactive') return []
   return [{ target: 'value', key: jobKey(unit, 'target-state'), relation: '=', operand: targetState }]
 }
+
+const isAbsent = (key: string): Compare => ({ target: 'mod-revision', key, relation: '=', operand: 0 })
 
 /** Fills transactions up to etcd's limits. Two writes of one unit go into two of them: they change the same key. */
 function* batches(writes: readonly Write[]): Generator<readonly Write[]> {
