@@ -71,9 +71,12 @@ function writeOf(command: Command, snapshot: Snapshot, term: Term, rules: Engine
  * An engine whose member was held up may have heard that a machine left or that a unit is not to run, and not yet that it is
  * back (and perhaps lost again), or is to run again. A unit is taken from its machine only if that is so now.
  */
-function stillSo({ kind, unit, machine }: Command, { targetState }: Job, { machines }: Snapshot): readonly Compare[] {
+function stillSo({ kind, unit, machine }: Command, { targetState }: Job, snapshot: Snapshot): readonly Compare[] {
   if (kind !== 'unschedule') return []
-  if (!machines.has(machine)) return [presenceKey(machine), lastPresenceKey(machine)].map(isAbsent)
+  if (!snapshot.machines.has(machine)) {
+    const isReadable = (key: string): boolean => snapshot.unreadable.every((each) => each.key !== key)
+    return [presenceKey(machine), ...[lastPresenceKey(machine)].filter(isReadable)].map(isAbsent)
+  }
   if (targetState !== 'inactive') return []
   return [{ target: 'value', key: jobKey(unit, 'target-state'), relation: '=', operand: targetState }]
 }

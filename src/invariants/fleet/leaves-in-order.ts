@@ -64,7 +64,9 @@ const MAY_DISTURB = [
 function isDisturbed(view: View, { machine, started }: Reboot, until: number): boolean {
   const from = started.at - view.tuning.callTimeoutMs
   if (!isCalm(view, from - view.tuning.callTimeoutMs, from - 1)) return true
-  return eventsAmong(view, ...MAY_DISTURB).some(
-    (event) => event.at >= from && event.at < until && !('machine' in event && event.machine === machine),
-  )
+  return eventsAmong(view, ...MAY_DISTURB).some((event) => {
+    // a fault takes hold a moment before it is told
+    const at = event.kind === 'step.applied' ? event.at - CLOCK_SLACK_MS : event.at
+    return event.at >= from && at < until && !('machine' in event && event.machine === machine)
+  })
 }
