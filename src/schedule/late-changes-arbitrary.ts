@@ -12,6 +12,7 @@ import { askedTogether, forgotten, leavesUnheard } from './late-units-arbitrary.
 import { diskInDoubt, powerFailsAgain, replacedAfterFallback } from './late-updates-arbitrary.ts'
 import { movedAndBack } from './other-channel-arbitrary.ts'
 import type { Schedule, Step } from './schedule.ts'
+import { waysIn } from './ways.ts'
 
 /**
  * One schedule in so many has a lowered limit, or a disk that does not answer. Of those that run units one has a store that forgets,
@@ -38,6 +39,7 @@ export function withLateChanges(schedule: Schedule): Schedule {
     ...(chance % (4 * EACH) === 7 ? powerFailsAgain(schedule, chance) : []),
     ...(chance % EACH === 3 && chance % (4 * EACH) > 7 ? movedAndBack(schedule, chance) : []),
     ...(chance % (2 * EACH) === 3 ? leavesUnheard(schedule, chance) : []),
+    ...(below(EACH, chance, 50) === 0 ? recoversUnheard(schedule, chance) : []),
   ]
   return late.length === 0 ? schedule : { ...schedule, steps: [...schedule.steps, ...late] }
 }
@@ -95,6 +97,21 @@ function memberLost({ topology, tuning: { callTimeoutMs }, steps }: Schedule, ch
       ? []
       : [{ when: { at: at + 2 * callTimeoutMs }, do: 'ask-reboot', machine } satisfies Step]),
   ]
+}
+
+/** A daemon that crashed has to find out how things stand, and just then some of its calls are lost. */
+function recoversUnheard({ topology, tuning, steps }: Schedule, chance: number): readonly Step[] {
+  const crashes = steps.filter((step) => step.do === 'crash-daemon')
+  const crash = crashes[below(crashes.length, chance, 51)]
+  if (crash === undefined) return []
+  const { when, machine, daemon = 'lock daemon', forMs } = crash
+  const { calls: all = [] } =
+    waysIn(topology).find((way) => way.daemon === daemon && way.machines.includes(machine)) ?? {}
+  const kinds = [...new Set(all)]
+  const calls = kinds[below(kinds.length, chance, 52)]
+  if (calls === undefined) return []
+  const lost = { calls, applied: below(2, chance, 53) === 0, oneIn: 2 }
+  return [{ when, do: 'lose-answer', machine, ...lost, forMs: forMs + tuning.callTimeoutMs }]
 }
 
 /** So many members are a majority without one of them. */

@@ -57,15 +57,20 @@ export function askedTogether(
   )
 }
 
-/** A machine is removed for good, and some of what it says last is lost: it cannot give back all that it has. */
+/**
+ * A machine is removed for good, and some of what it says last is lost: it cannot give back all that it has. Or the store is
+ * full, and refuses to give its units to others.
+ */
 export function leavesUnheard({ topology, tuning: { callTimeoutMs } }: Schedule, chance: number): readonly Step[] {
   const members = membersOf(topology)
   const workers = fleetOf(topology).filter((id) => !members.includes(id) && !machineOf(topology, id)?.spare)
   const machine = workers[below(workers.length, chance, 24)]
   if (machine === undefined || workers.length < 2) return []
   const at = 4 * callTimeoutMs + below(8 * callTimeoutMs, chance, 25)
+  const leaves: Step = { when: { at }, do: 'remove-machine', machine }
+  if (below(3, chance, 36) === 0) return [leaves, { when: { at }, do: 'fill-store', forMs: 2 * callTimeoutMs }]
   return [
-    { when: { at }, do: 'remove-machine', machine },
+    leaves,
     {
       when: { at: at + below(Math.ceil(callTimeoutMs / 4), chance, 26) },
       ...{ do: 'lose-answer', machine, calls: 'writes', applied: false, count: 1 + below(3, chance, 27) },
