@@ -1,13 +1,14 @@
 import type { Snapshot } from '../../fleet/snapshot.ts'
 import type { Unit } from '../../fleet/unit.ts'
 import type { MachineId } from '../../history/event.ts'
+import { disturbedSince } from '../history/calm.ts'
 import { clock } from '../history/clock.ts'
 import { eventsOf } from '../history/kinds.ts'
 import type { View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
 import { areInConflict } from '../rules/units.ts'
 import { hasPlaceFor, isPlain } from './places.ts'
-import { heardSince, registryDuring, registryOf, versionsDuring } from './registry-history.ts'
+import { registryDuring, registryOf, versionsDuring } from './registry-history.ts'
 
 /**
  * fleet knows nothing of what units need, and counts them. An engine goes by what was so a moment ago, and by what it is about
@@ -25,7 +26,7 @@ export const leastLoaded: Invariant = {
       const lighterBy = (most: number): readonly MachineId[] =>
         load <= most ? [] : [...registry.machines.keys()].filter((id) => load - loadOf(id) > most)
       if (lighterBy(unsure).length === 0) return undefined
-      const since = heardSince(view, at)
+      const since = disturbedSince(view, at - lagOf(view), at)
       const unheard = [...versionsDuring(view, since, at - lagOf(view))].filter((each) => each.at > since)
       const lighter = lighterBy(unsure + unheard.flatMap(({ jobs }) => jobs).length + choosyGlobals(registry))
       const known = lighter.length === 0 ? [] : registryDuring(view, since, at)

@@ -17,6 +17,10 @@ interface Disturbance {
 export const isCalm = (view: View, from: number, until: number): boolean =>
   view.phases.has('storm') && disturbances(view).around(until, from).next().done === true
 
+/** When the first disturbance began of those between two instants; the earlier instant, if that is before, or if it was calm. */
+export const disturbedSince = (view: View, from: number, until: number): number =>
+  Math.min(from, ...Array.from(disturbances(view).around(until, from), (each) => each.from))
+
 const TELLING = [
   ...(['step.applied', 'step.witnessed'] as const),
   ...([
