@@ -10,7 +10,7 @@
 // off (coreos/fleet #1690).
 
 import type { FleetFact, MachineId } from '../../history/event.ts'
-import { type Outcome, type Program, record } from '../../runtime/operation.ts'
+import { fail, type Outcome, type Program, record } from '../../runtime/operation.ts'
 import { type Compare, type KeyValue, type LeaseId, range, type TxnAnswer, txn } from '../../store/contract.ts'
 import { jobKey, presenceKey } from '../registry/keys.ts'
 import type { Snapshot } from '../snapshot.ts'
@@ -131,12 +131,15 @@ export function* unclaim(
     compares: [
       { target: 'value', key, relation: '=', operand: machine },
       { target: 'mod-revision', key, relation: '=', operand: revision },
+      // once its session has ended, a claim in its name may be that of another host with the same id
+      ...(held === undefined ? [isPresent(claimant)] : []),
     ],
     then: [{ kind: 'delete', key }],
     otherwise: [{ kind: 'range', key }],
   })
   if (removed.kind !== 'ok') return removed
   const left = removed.value.succeeded ? undefined : onlyKey(removed.value)
+  if (left?.modRevision === revision && isOwn(claimant, left)) return fail('the session has ended')
   if (left === undefined || !isOwn(claimant, left)) {
     // deleted by this attempt, or by an earlier one whose answer was lost
     yield* record<FleetFact>({ kind: 'unit.unclaimed', unit, machine, hash, revision: removed.value.revision })
