@@ -33,13 +33,20 @@ export const failureHeard: Invariant = {
     }),
 }
 
+const TELLING = ['update.failed', 'update.refused', 'update.installed', 'update.checked', 'machine.configured'] as const
+
 /** What each machine was told first after an update had failed, by whoever offers that track: another one was not at fault. */
 function* answersAfter(view: View): Generator<Answer> {
   if (!hasSlots(view)) return
   const open = new Map<MachineId, Failed>()
   const tracks = new Map<MachineId, string>()
-  for (const event of eventsAmong(view, 'update.failed', 'update.refused', 'update.installed', 'update.checked')) {
+  for (const event of eventsAmong(view, ...TELLING)) {
     const { machine } = event
+    if (event.kind === 'machine.configured') {
+      // its report may go to another track, also if it is back before its next check
+      if (event.channel !== tracks.get(machine)) tracks.delete(machine)
+      continue
+    }
     if (event.kind !== 'update.checked') {
       // an engine that was started again may finish what had failed, and is at it then
       if (event.kind === 'update.installed') open.delete(machine)
