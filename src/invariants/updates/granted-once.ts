@@ -45,15 +45,15 @@ function afterFallback(view: View, { event }: InstanceVersion): Violation | unde
 type Fallback = EventOf<'update.rolled-back'>
 
 /**
- * Grants of the release that their machine fell back from last, but for the first: that may have been on its way. A new machine in its
- * place has fallen back from none.
+ * Grants of the release that their machine fell back from last, but for the first of each track: that may have been on its way, or the
+ * track has not heard of it. A new machine in its place has fallen back from none.
  */
 const grantsInVain = memoised((view): ReadonlyMap<Event, Fallback> => {
   const granted = new Map<Event, InstanceVersion>(
     instancesOf(view).flatMap((one) => (isGrant(one) ? [[one.event, one]] : [])),
   )
   const last = new Map<MachineId, Fallback>()
-  const grantedSince = new Set<Fallback>()
+  const grantedSince = new Set<string>()
   const inVain = new Map<Event, Fallback>()
   for (const event of eventsAmong(view, 'update.rolled-back', 'machine.on', 'store.put')) {
     if (event.kind === 'update.rolled-back') last.set(event.machine, event)
@@ -61,8 +61,9 @@ const grantsInVain = memoised((view): ReadonlyMap<Event, Fallback> => {
     const instance = granted.get(event)?.instance
     const fallback = instance && last.get(instance.machine)
     if (!fallback || fallback.version !== instance.lastUpdateVersion) continue
-    if (grantedSince.has(fallback)) inVain.set(event, fallback)
-    grantedSince.add(fallback)
+    const key = `${fallback.id} ${instance.track}`
+    if (grantedSince.has(key)) inVain.set(event, fallback)
+    grantedSince.add(key)
   }
   return inVain
 })
