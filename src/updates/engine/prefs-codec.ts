@@ -75,5 +75,5 @@ const isOffer = (value: unknown): value is Offer =>
   value.urls.length > 0 &&
   isCount(value.size) &&
   ['isDelta', 'disableBackoff'].every((name) => typeof value[name] === 'boolean') &&
-  ['signature', 'displayVersion', 'deadline'].every((name) => isAbsentOr(value[name], isText)) &&
+  ['signature', 'displayVersion', 'deadline', 'channel'].every((name) => isAbsentOr(value[name], isText)) &&
   ['maxFailureCountPerUrl', 'pollInterval'].every((name) => isAbsentOr(value[name], isCount))
