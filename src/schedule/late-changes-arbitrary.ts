@@ -104,7 +104,7 @@ function recoversUnheard({ topology, tuning, steps }: Schedule, chance: number):
   const crashes = steps.filter((step) => step.do === 'crash-daemon')
   const crash = crashes[below(crashes.length, chance, 51)]
   if (crash === undefined) return []
-  const { when, machine, daemon = 'lock daemon', forMs } = crash
+  const { when, machine, daemon, forMs } = crash
   const { calls: all = [] } =
     waysIn(topology).find((way) => way.daemon === daemon && way.machines.includes(machine)) ?? {}
   const kinds = [...new Set(all)]

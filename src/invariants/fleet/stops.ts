@@ -5,11 +5,12 @@ import type { Unit } from '../../fleet/unit.ts'
 import type { EventOf, MachineId } from '../../history/event.ts'
 import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
 import { eventsOf } from '../history/kinds.ts'
+import { toldBy } from '../history/told-by.ts'
 import type { View } from '../history/view.ts'
 import { offOf } from './by-subject.ts'
 import { copiesOf, copiesOn, type Copy } from './copies.ts'
 import { isStoppedForAnother } from './for-another.ts'
-import { everyUnitOf, fleetIdOf, unitOf } from './registry-history.ts'
+import { everyUnitOf, fleetIdOf, sharesId, unitOf } from './registry-history.ts'
 
 export interface Stop {
   readonly unit: string
@@ -25,9 +26,13 @@ export interface Stop {
 
 export function* stopsIn(view: View): Generator<Stop> {
   const told = new Set<Copy>()
-  for (const { unit, hash, machine, sub, at, id } of eventsOf(view, 'unit.state')) {
+  for (const event of eventsOf(view, 'unit.state')) {
+    const { unit, hash, machine, sub, at, id } = event
     if (!STOPS.has(sub)) continue
-    const [copy] = copiesOn(view, unit, machine).around(at, at - CLOCK_SLACK_MS)
+    // of two machines with one id each stops its own
+    const copy = [...copiesOn(view, unit, machine).around(at, at - CLOCK_SLACK_MS)].find(
+      (each) => !sharesId(view, each.machine) || each.machine === toldBy(event),
+    )
     if (copy === undefined) continue
     told.add(copy)
     if (!endedFirst(copy, at)) yield { unit, hash, machine, up: copy.up, at, id }

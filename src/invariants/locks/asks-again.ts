@@ -65,7 +65,13 @@ function endedBy(event: News, waiting: ReadonlyMap<MachineId, Busy>): readonly M
   return [machineIn(event)]
 }
 
-const HOLDS_UP: ReadonlySet<string> = new Set(['step.witnessed', 'step.mended', 'lock.window-closed'])
+/** After these a request may still be on its way whose daemon has given it up, or was started anew. */
+const HOLDS_UP: ReadonlySet<string> = new Set([
+  'step.witnessed',
+  'step.mended',
+  'lock.window-closed',
+  'machine.configured',
+])
 
 const LOCK_NEWS = ['lock.unread', 'lock.attempt', 'lock.window-closed', 'lock.granted'] as const
 const MACHINE_NEWS = [

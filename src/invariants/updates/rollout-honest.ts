@@ -1,4 +1,5 @@
 import type { MachineId } from '../../history/event.ts'
+import { UPDATES_HOST } from '../../machine/topology.ts'
 import { APP_STATUS } from '../../updates/omaha/codes.ts'
 import type { Instance } from '../../updates/rollout/instance.ts'
 import { type Boot, bootsOf, runs } from '../history/boots.ts'
@@ -7,6 +8,7 @@ import { inForce } from '../history/configurations.ts'
 import { type InstanceVersion, instancesOf } from './instances.ts'
 import { each, type Invariant, violated } from '../invariant.ts'
 import { clock } from '../history/clock.ts'
+import { stoodStill } from '../history/stood-still.ts'
 import { traceOf } from '../history/traces.ts'
 import type { Violation } from '../verdict.ts'
 import type { View } from '../history/view.ts'
@@ -51,7 +53,11 @@ function untrue(view: View, { event }: InstanceVersion, { machine, version }: In
     return { says: `${says} it had never booted that well${instead}.`, at: event.at, events }
   }
   const gone = boots.slice(good + 1).find((boot) => boot.event.version !== version)
-  if (gone === undefined || gone.event.at >= event.at - TRIES * view.tuning.callTimeoutMs) return undefined
+  const triedSince = event.at - TRIES * view.tuning.callTimeoutMs
+  if (gone === undefined || gone.event.at >= triedSince) return undefined
+  // a server that stood still ever since goes on with the request that it had
+  const hung = (from: number, to: number): boolean => stoodStill(view, UPDATES_HOST, from, to)
+  if (hung(gone.event.at, gone.event.at) && hung(triedSince, event.at)) return undefined
   return {
     says: `${says} it had booted ${runs(gone)} since, at ${clock(gone.event.at)}.`,
     at: event.at,
