@@ -100,6 +100,10 @@ export const updatersOf = (topology: Topology): readonly MachineId[] =>
 export const fleetOf = (topology: Topology): readonly MachineId[] =>
   topology.machines.filter(({ fleet }) => fleet !== undefined).map(({ id }) => id)
 
+/** Those of them that are there from the beginning. */
+export const firstFleetOf = ({ machines }: Topology): readonly MachineId[] =>
+  machines.filter(({ fleet, spare }) => fleet !== undefined && spare !== true).map(({ id }) => id)
+
 /** Does any machine run units? */
 export const hasFleet = ({ machines }: Topology): boolean => machines.some(({ fleet }) => fleet !== undefined)
 

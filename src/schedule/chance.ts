@@ -7,6 +7,16 @@ export const scattered = (seed: number): number => (Math.imul(seed + 1, 0x9e3779
 export const below = (most: number, chance: number, salt: number): number =>
   scattered(chance + salt) % Math.max(1, most)
 
+/** Undefined: there are none. */
+export const oneOf = <T>(some: readonly T[], chance: number, salt: number): T | undefined =>
+  some[below(some.length, chance, salt)]
+
+/** All of them, from one of them on. */
+export function inTurn<T>(some: readonly T[], chance: number, salt: number): readonly T[] {
+  const from = below(some.length, chance, salt)
+  return [...some.slice(from), ...some.slice(0, from)]
+}
+
 /** Gives one number after the other, each below a limit of its own. */
 export function numbersFrom(chance: number): (most: number) => number {
   let last = chance

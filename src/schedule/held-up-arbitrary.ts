@@ -2,7 +2,7 @@
 // plans by the time at which they are made. Either units change, or the machine reboots again.
 
 import { reboots } from '../actions/ask-reboot.ts'
-import { fleetOf, membersOf } from '../machine/topology.ts'
+import { firstFleetOf, membersOf } from '../machine/topology.ts'
 import { numbersFrom } from './chance.ts'
 import type { Schedule, Step } from './schedule.ts'
 
@@ -20,7 +20,7 @@ export function changedWhileHeldUp(
 ): readonly Step[] {
   const below = numbersFrom(chance)
   const pick = <T>(some: readonly T[]): T | undefined => some[below(some.length)]
-  const present = fleetOf(topology).filter((id) => topology.machines.some((spec) => spec.id === id && !spec.spare))
+  const present = firstFleetOf(topology)
   const started = steps.filter((step): step is Start => step.do === 'start-unit' && 'at' in step.when)
   const [unit, other, machine, through] = [pick(started), pick(started), pick(present), pick(present)]
   if (!unit || !other || machine === undefined || through === undefined || membersOf(topology).length === 0) return []

@@ -6,7 +6,7 @@
 import { reboots } from '../actions/ask-reboot.ts'
 import { spare, sparing } from '../actions/set-max.ts'
 import { hasFleet, membersOf } from '../machine/topology.ts'
-import { below, scattered } from './chance.ts'
+import { below, inTurn, oneOf, scattered } from './chance.ts'
 import { changedWhileHeldUp, rebootedWhileHeldUp } from './held-up-arbitrary.ts'
 import { askedTogether, forgotten, leavesUnheard } from './late-units-arbitrary.ts'
 import { diskInDoubt, powerFailsAgain, replacedAfterFallback } from './late-updates-arbitrary.ts'
@@ -65,8 +65,7 @@ function lowered({ topology, tuning }: Schedule, chance: number): readonly Step[
     ({ id, strategy, ...machine }) =>
       machine.group === group && strategy === 'etcd-lock' && machine.spare !== true && rebootable.includes(id),
   )
-  const from = below(able.length, chance, 2)
-  const [first, second, third] = [...able.slice(from), ...able.slice(0, from)].map(({ id }) => id)
+  const [first, second, third] = inTurn(able, chance, 2).map(({ id }) => id)
   if (first === undefined || second === undefined || third === undefined) return []
   const { bootMs, callTimeoutMs } = tuning
   // then it holds the lock; not every lock daemon says when it was granted that
@@ -84,12 +83,12 @@ function lowered({ topology, tuning }: Schedule, chance: number): readonly Step[
 /** A machine is lost for good with its member of the store, which whoever asked that one has to notice; then others are to reboot. */
 function memberLost({ topology, tuning: { callTimeoutMs }, steps }: Schedule, chance: number): readonly Step[] {
   const members = membersOf(topology)
-  const lost = members[below(members.length, chance, 16)]
+  const lost = oneOf(members, chance, 16)
   // one that is replaced needs a majority of the others
   const isReplaced = steps.some((step) => step.do === 'replace-member' || step.do === 'replace-machine')
   if (lost === undefined || members.length < LOSING_ONE || isReplaced) return []
   const others = reboots(topology).filter((id) => id !== lost)
-  const machine = others[below(others.length, chance, 17)]
+  const machine = oneOf(others, chance, 17)
   const at = below(callTimeoutMs, chance, 18)
   return [
     { when: { at }, do: 'power-cut', machine: lost },
@@ -102,13 +101,13 @@ function memberLost({ topology, tuning: { callTimeoutMs }, steps }: Schedule, ch
 /** A daemon that crashed has to find out how things stand, and just then some of its calls are lost. */
 function recoversUnheard({ topology, tuning, steps }: Schedule, chance: number): readonly Step[] {
   const crashes = steps.filter((step) => step.do === 'crash-daemon')
-  const crash = crashes[below(crashes.length, chance, 51)]
+  const crash = oneOf(crashes, chance, 51)
   if (crash === undefined) return []
   const { when, machine, daemon, forMs } = crash
   const { calls: all = [] } =
     waysIn(topology).find((way) => way.daemon === daemon && way.machines.includes(machine)) ?? {}
   const kinds = [...new Set(all)]
-  const calls = kinds[below(kinds.length, chance, 52)]
+  const calls = oneOf(kinds, chance, 52)
   if (calls === undefined) return []
   const lost = { calls, applied: below(2, chance, 53) === 0, oneIn: 2 }
   return [{ when, do: 'lose-answer', machine, ...lost, forMs: forMs + tuning.callTimeoutMs }]
@@ -127,7 +126,7 @@ function regrouped({ topology, tuning }: Schedule, chance: number): readonly Ste
     ({ id, strategy, channel, ...machine }) =>
       strategy === 'etcd-lock' && channel !== undefined && machine.spare !== true && rebootable.includes(id),
   )
-  const machine = able[below(able.length, chance, 9)]?.id
+  const machine = oneOf(able, chance, 9)?.id
   if (machine === undefined || membersOf(topology).length === 0) return []
   const plusMs = below(tuning.goodAfterMs, chance, 10)
   const text = `LOCKSMITHD_GROUP=${CLOSED}\nREBOOT_STRATEGY=off\n`
@@ -145,9 +144,7 @@ const CLOSED = 'closed'
  * somebody else holds the lock, the operator is refused, and the machine is asked to reboot by itself.
  */
 function rebootedByHand({ topology, tuning: { callTimeoutMs } }: Schedule, chance: number): readonly Step[] {
-  const rebootable = reboots(topology)
-  const from = below(rebootable.length, chance, 11)
-  const [machine, other] = [...rebootable.slice(from), ...rebootable.slice(0, from)]
+  const [machine, other] = inTurn(reboots(topology), chance, 11)
   if (machine === undefined || membersOf(topology).length === 0) return []
   const plusMs = below(20, chance, 12)
   const byHand = { do: 'operator-reboot' as const, machine }

@@ -1,15 +1,9 @@
 // Late changes (late-changes-arbitrary.ts) to schedules in which units run.
 
-import { fleetOf, machineOf, membersOf, type Topology } from '../machine/topology.ts'
-import { below } from './chance.ts'
+import { firstFleetOf, membersOf } from '../machine/topology.ts'
+import { below, inTurn, oneOf } from './chance.ts'
 import type { Schedule, Step } from './schedule.ts'
-
-/** Those that run units from the beginning, from one of them on. */
-function inTurn(topology: Topology, chance: number, salt: number): readonly string[] {
-  const machines = fleetOf(topology).filter((id) => !machineOf(topology, id)?.spare)
-  const from = below(machines.length, chance, salt)
-  return [...machines.slice(from), ...machines.slice(0, from)]
-}
+import { AT_ONCE_MS } from './unit-groups-arbitrary.ts'
 
 const startedBy = (steps: readonly Step[]): readonly string[] =>
   steps.flatMap((step) => (step.do === 'start-unit' ? [step.unit] : []))
@@ -19,9 +13,9 @@ const startedBy = (steps: readonly Step[]): readonly string[] =>
  * go meanwhile, or the machine is back before its session ends, and nothing but a value is another.
  */
 export function forgotten({ topology, tuning: { callTimeoutMs }, steps }: Schedule, chance: number): readonly Step[] {
-  const [machine, through] = inTurn(topology, chance, 5)
+  const [machine, through] = inTurn(firstFleetOf(topology), chance, 5)
   const made = startedBy(steps)
-  const unit = made[below(made.length, chance, 6)]
+  const unit = oneOf(made, chance, 6)
   if (machine === undefined || through === undefined || unit === undefined) return []
   const at = 4 * callTimeoutMs + below(4 * callTimeoutMs, chance, 7)
   const [verb, calls] = below(2, chance, 28) === 0 ? (['destroy-unit', 3.5] as const) : (['stop-unit', 0.75] as const)
@@ -36,22 +30,19 @@ export function forgotten({ topology, tuning: { callTimeoutMs }, steps }: Schedu
 /** So many units at most are named in one order. */
 const MOST_TOGETHER = 3
 
-/** Within so many milliseconds: each is written while the engine is at work on the one before. */
-const TOGETHER_MS = 15
-
 /** An operator unloads units and brings them back, all by one command each time, as in `fleetctl start a b c`. */
 export function askedTogether(
   { topology, tuning: { callTimeoutMs }, steps }: Schedule,
   chance: number,
 ): readonly Step[] {
-  const [machine] = inTurn(topology, chance, 29)
+  const machine = oneOf(firstFleetOf(topology), chance, 29)
   const units = [...new Set(startedBy(steps))].slice(0, MOST_TOGETHER)
   if (machine === undefined || units.length < 2) return []
   const from = 4 * callTimeoutMs + below(8 * callTimeoutMs, chance, 30)
   const verbs = ['unload-unit', below(2, chance, 31) === 0 ? 'load-unit' : 'start-unit'] as const
   return verbs.flatMap((verb, round) =>
     units.map((unit, index) => ({
-      when: { at: from + round * callTimeoutMs + below(TOGETHER_MS, chance, 32 + index) },
+      when: { at: from + round * callTimeoutMs + below(AT_ONCE_MS, chance, 32 + index) },
       ...{ do: verb, machine, unit },
     })),
   )
@@ -63,8 +54,8 @@ export function askedTogether(
  */
 export function leavesUnheard({ topology, tuning: { callTimeoutMs } }: Schedule, chance: number): readonly Step[] {
   const members = membersOf(topology)
-  const workers = fleetOf(topology).filter((id) => !members.includes(id) && !machineOf(topology, id)?.spare)
-  const machine = workers[below(workers.length, chance, 24)]
+  const workers = firstFleetOf(topology).filter((id) => !members.includes(id))
+  const machine = oneOf(workers, chance, 24)
   if (machine === undefined || workers.length < 2) return []
   const at = 4 * callTimeoutMs + below(8 * callTimeoutMs, chance, 25)
   const leaves: Step = { when: { at }, do: 'remove-machine', machine }

@@ -2,14 +2,14 @@
 
 import { reboots } from '../actions/ask-reboot.ts'
 import { updatersOf } from '../machine/topology.ts'
-import { below } from './chance.ts'
+import { below, oneOf } from './chance.ts'
 import { notApplicable } from './kinds.ts'
 import type { Schedule, Step } from './schedule.ts'
 
 /** The power fails as often as a new release may be tried, each time before the boot can be good. One that was good before stays. */
 export function powerFailsAgain({ topology, tuning }: Schedule, chance: number): readonly Step[] {
   const machines = updatersOf(topology)
-  const machine = machines[below(machines.length, chance, 19)]
+  const machine = oneOf(machines, chance, 19)
   if (machine === undefined) return []
   const { bootMs, goodAfterMs, callTimeoutMs, updates } = tuning
   const forMs = 1 + below(bootMs, chance, 20)
@@ -30,9 +30,10 @@ const ORDER_CHANGES = [
 
 /** A disk does not say what became of one of the writes that change the boot order. A reboot then shows what it holds. */
 export function diskInDoubt({ topology, tuning }: Schedule, chance: number): readonly Step[] {
-  const machines = updatersOf(topology).filter((id) => reboots(topology).includes(id))
-  const machine = machines[below(machines.length, chance, 40)]
-  const [on, told] = ORDER_CHANGES[below(ORDER_CHANGES.length, chance, 41)] ?? []
+  const rebootable = reboots(topology)
+  const machines = updatersOf(topology).filter((id) => rebootable.includes(id))
+  const machine = oneOf(machines, chance, 40)
+  const [on, told] = oneOf(ORDER_CHANGES, chance, 41) ?? []
   if (machine === undefined || on === undefined) return []
   return [
     {
@@ -48,7 +49,7 @@ export function diskInDoubt({ topology, tuning }: Schedule, chance: number): rea
 /** A machine loses its power in a trial boot, and once it has told of its fallback an operator builds it anew. */
 export function replacedAfterFallback({ topology, tuning }: Schedule, chance: number): readonly Step[] {
   const machines = updatersOf(topology)
-  const machine = machines[below(machines.length, chance, 44)]
+  const machine = oneOf(machines, chance, 44)
   if (machine === undefined) return []
   const { bootMs, goodAfterMs, callTimeoutMs } = tuning
   const forMs = 1 + below(bootMs, chance, 45)

@@ -25,7 +25,7 @@ export function unitGroup(setting: Setting, units: UnitPool): fc.Arbitrary<reado
 }
 
 /** So soon after each other, two requests are at work at the same time. */
-const AT_ONCE_MS = 15
+export const AT_ONCE_MS = 15
 
 const aMachine = ({ topology }: Setting): fc.Arbitrary<string> => fc.constantFrom(...fleetOf(topology))
 
