@@ -2,11 +2,12 @@
 
 import type { MachineId } from '../../history/event.ts'
 import { machineOf, type MachineSpec } from '../../machine/topology.ts'
+import { groupOf, groupWithId } from '../../updates/rollout/catalogue.ts'
 import { bootsOf } from '../history/boots.ts'
 import { inForce } from '../history/configurations.ts'
 import { traceOf } from '../history/traces.ts'
 import type { View } from '../history/view.ts'
-import { newer } from '../updates/releases.ts'
+import { cataloguesOf, newer } from '../updates/releases.ts'
 
 /** The release that was installed on the machine at that time and waited for its reboot; undefined: none. */
 export function pendingRelease(view: View, machine: MachineId, at: number): string | undefined {
@@ -27,12 +28,18 @@ function ranSince(view: View, machine: MachineId, version: string): number | und
 export const behind = (view: View, { after = [] }: MachineSpec, version: string, at: number): readonly MachineId[] =>
   after.filter((first) => (ranSince(view, first, version) ?? Infinity) > at)
 
-/** Since when others can know that it runs the release: they hear that from the update server, which it may not ask any more. */
+/** Since when others can know that it runs the release: they hear that from the update server. */
 function knownSince(view: View, machine: MachineId, version: string): number {
-  const since = ranSince(view, machine, version)
+  return isHeard(view, machine) ? (ranSince(view, machine, version) ?? Infinity) : Infinity
+}
+
+/** Whether the server learns what it runs in the end. It may not ask any more, or on a track of which the server keeps nothing. */
+function isHeard(view: View, machine: MachineId): boolean {
   const spec = machineOf(view.topology, machine)
-  if (since === undefined || spec === undefined || inForce(view, spec, since).channel === undefined) return Infinity
-  return since
+  const track = spec && inForce(view, spec).channel
+  const catalogue = cataloguesOf(view).at(-1)?.catalogue
+  if (track === undefined || catalogue === undefined) return false
+  return (groupOf(catalogue, track) ?? groupWithId(catalogue, track)) !== undefined
 }
 
 /** Since when it is the machine's turn to boot what is installed there; undefined: others still come first. */
