@@ -179,7 +179,5 @@ test('a machine that comes back to the channel whose update it left is given tha
       ? [event.version ?? event.why]
       : [],
   )
-  const denied = answers.indexOf('error-updateInProgressOnInstance')
-  expect(denied).toBeGreaterThan(0)
-  expect(answers[denied + 1]).toBe('1.1.0')
+  expect(answers.filter((answer) => answer !== undefined).slice(0, 2)).toEqual(['1.1.0', '1.1.0'])
 })

@@ -145,3 +145,24 @@ describe('an engine that starts', () => {
     expect([made.of('update.failed').length, made.of('slot.writing').length]).toEqual([1, 0])
   })
 })
+
+describe('an engine on another channel than the last one', () => {
+  function moved(...channels: readonly (string | null)[]): EngineBench {
+    const made = new EngineBench()
+    for (const channel of channels) {
+      made.config = { channel }
+      made.boot()
+      made.run(20)
+    }
+    return made
+  }
+
+  test('tells that track once that it is at no update', () => {
+    const made = moved('stable', 'beta', 'beta')
+    expect([made.told, made.messages.map(({ apps }) => apps[0]?.track)]).toEqual([['3/9/40'], ['beta']])
+  })
+
+  test('is not one whose updates were switched off for a while', () => {
+    expect(moved('stable', null, 'stable').told).toEqual([])
+  })
+})

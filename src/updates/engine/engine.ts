@@ -8,8 +8,9 @@ import { ENGINE_RULES, type EngineConfig } from './config.ts'
 import type { EngineHandle } from './handle.ts'
 import { EngineMemory } from './memory.ts'
 import { installUpdate } from './pipeline.ts'
+import { withReports } from './prefs.ts'
 import { Reporter } from './reporter.ts'
-import { checkMessage, FIRST_REPORT } from './reports.ts'
+import { checkMessage, DEFERRED, FIRST_REPORT } from './reports.ts'
 import type { EngineRun } from './run.ts'
 import { resolveInstalled } from './resolve-installed.ts'
 import { StatusBoard } from './status-board.ts'
@@ -25,14 +26,28 @@ export function* updateEngine(config: EngineConfig, handle: EngineHandle, rules 
   const status = new StatusBoard(config.machine, handle, memory)
   const run: EngineRun = { config, rules, handle, memory, status, reporter: new Reporter(config, memory) }
   yield* resolveInstalled(run)
+  yield* follow(run)
   yield* status.start()
   yield* run.reporter.deliver()
   // It goes with the first check: machines start together, and their checks are spread.
-  if (memory.isNew) yield* memory.change({ reports: [FIRST_REPORT] })
+  if (memory.isNew) yield* memory.change({ reports: [FIRST_REPORT], ...onTrack(config) })
   if (memory.prefs.installed !== null) yield* handle.needReboot()
   // With SERVER=disabled there is no server, so a request for a check is ignored.
   if (config.channel === null) for (;;) yield* receive(handle.checks)
   yield* checkForEver(run, config.channel)
+}
+
+const onTrack = ({ channel }: EngineConfig) => (channel === null ? {} : { track: channel })
+
+/**
+ * Each track of the server knows the machine as it was when it left: at an update, perhaps, that has been broken off, overwritten
+ * or lost with a disk since. So a machine that comes to a track says that it is at none, and begins with what it is offered there.
+ */
+function* follow({ config, memory }: EngineRun): Program<void> {
+  const { track, reports } = memory.prefs
+  if (memory.isNew || config.channel === null || config.channel === track) return
+  const anew = track === undefined ? {} : { underWay: null, reports: withReports(reports, [DEFERRED]) }
+  yield* memory.change({ ...anew, track: config.channel })
 }
 
 function* checkForEver(run: EngineRun, track: string): Program<never> {

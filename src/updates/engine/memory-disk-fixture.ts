@@ -13,7 +13,7 @@ export const SIZE = 10
 
 export class MemoryDisk {
   /** An engine ran from it before; without its file the disk is new. */
-  files: { [file in DiskFile]?: string } = { engine: encodePrefs(NO_PREFS) }
+  files: { [file in DiskFile]?: string } = { engine: encodePrefs({ ...NO_PREFS, track: 'stable' }) }
   readonly slots: { [slot in SlotName]: SlotContent | undefined } = {
     a: { version: '1.0.0', payload: null },
     b: undefined,

@@ -29,12 +29,11 @@ export function* installUpdate(run: EngineRun, chosen: Chosen): Program<void> {
 }
 
 function* fetched(run: EngineRun, { offer, progress }: Chosen): Program<Failure | undefined> {
-  const { config, memory, status, reporter } = run
+  const { memory, status, reporter } = run
   status.show({ newVersion: offer.version, newSize: offer.size, progress: 0 })
   yield* status.enter('UPDATE_STATUS_UPDATE_AVAILABLE')
   if (progress.isFresh) yield* discardPayloads() // parts of another payload are of no use any more
-  const underWay = config.channel === null ? offer : { ...offer, channel: config.channel }
-  if (!(yield* memory.change({ underWay, payload: progress.state }))) {
+  if (!(yield* memory.change({ underWay: offer, payload: progress.state }))) {
     return failure(ERROR_CODE.downloadWrite, DISK_FULL)
   }
   yield* reporter.progress([downloadStarted(offer.version)])

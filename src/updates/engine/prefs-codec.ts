@@ -25,16 +25,24 @@ export function decodePrefs(document: string): EnginePrefs {
     throw new EnginePrefsCorrupt(document, 'is not JSON', cause)
   }
   if (!isObject(parsed)) throw new EnginePrefsCorrupt(document, 'is not an object')
-  const { installed, failed, underWay, payload, reports } = parsed
+  const { installed, failed, underWay, payload, reports, track } = parsed
   const usable =
     isNullOr(installed, isInstalled) &&
     isListOf(failed, isText) &&
     isNullOr(underWay, isOffer) &&
     isNullOr(payload, isText) &&
-    isListOf(reports, isReport)
+    isListOf(reports, isReport) &&
+    isAbsentOr(track, isText)
   if (!usable) throw new EnginePrefsCorrupt(document, 'has a field that cannot be used')
   try {
-    return { installed, failed, underWay, payload: payload === null ? null : decodePayloadState(payload), reports }
+    const prefs = {
+      installed,
+      failed,
+      underWay,
+      payload: payload === null ? null : decodePayloadState(payload),
+      reports,
+    }
+    return track === undefined ? prefs : { ...prefs, track }
   } catch (cause) {
     if (cause instanceof PayloadStateCorrupt) throw new EnginePrefsCorrupt(document, cause.message, cause)
     throw cause
@@ -75,5 +83,5 @@ const isOffer = (value: unknown): value is Offer =>
   value.urls.length > 0 &&
   isCount(value.size) &&
   ['isDelta', 'disableBackoff'].every((name) => typeof value[name] === 'boolean') &&
-  ['signature', 'displayVersion', 'deadline', 'channel'].every((name) => isAbsentOr(value[name], isText)) &&
+  ['signature', 'displayVersion', 'deadline'].every((name) => isAbsentOr(value[name], isText)) &&
   ['maxFailureCountPerUrl', 'pollInterval'].every((name) => isAbsentOr(value[name], isCount))

@@ -23,11 +23,13 @@ export interface EnginePrefs {
   readonly installed: InstalledUpdate | null
   /** The releases that the machine fell back from, oldest first. */
   readonly failed: readonly string[]
-  /** The update that was begun: what an engine that starts anew may go on with, unless it follows another channel by then. */
-  readonly underWay: (Offer & { readonly channel?: string }) | null
+  /** The update that was begun: what an engine that starts anew may go on with. */
+  readonly underWay: Offer | null
   readonly payload: PayloadState | null
   /** What the server must still be told, oldest first. */
   readonly reports: readonly RequestEvent[]
+  /** The track that it followed last. Absent: none yet. */
+  readonly track?: string
 }
 
 export const NO_PREFS: EnginePrefs = { installed: null, failed: [], underWay: null, payload: null, reports: [] }

@@ -56,8 +56,8 @@ export function registerEvent(known: Instance, event: InstanceEvent): Registered
   if (pair === '3:2' && previousVersion === NEVER_UPDATED && !event.needsNoReboot) {
     return ignored(replaced(known, at), `${known.machine} has no past: it is another machine, or has another disk.`)
   }
-  // It is not downloading after all. The grant stands, and the next check is given the package again.
-  if (pair === DEFERRED && (known.status === 'Downloading' || known.status === 'Downloaded')) {
+  // It is not at the update after all. The grant stands, and the next check is given the package again.
+  if (pair === DEFERRED && known.updateInProgress) {
     return { instance: moved(instance, 'UpdateGranted', at) }
   }
   const step = pair === '3:1' ? 'Installed' : STEPS[pair]
