@@ -2,8 +2,11 @@
 // another by now, or be on its way there.
 
 import type { Program } from '../../runtime/operation.ts'
+import { type KeyValue, prefixEnd } from '../../store/contract.ts'
 import type { FleetParts } from '../daemon.ts'
 import type { UnitState } from '../registry/codecs.ts'
+import { jobKey, JOBS, stateKey } from '../registry/keys.ts'
+import { readRange } from '../registry/read-range.ts'
 import { readStates } from '../registry/states.ts'
 import { lacksUnit } from '../placement/ties.ts'
 import type { Job, Snapshot } from '../snapshot.ts'
@@ -37,7 +40,22 @@ function* readinessOfAll(placed: readonly Job[]): Program<Readiness> {
   const read = yield* readStates({})
   if (read.kind !== 'ok') return 'away'
   const shown = new Map(read.value.states.map((state) => [`${state.unit} ${state.machine}`, state]))
-  return together(placed.map((job) => readinessThere(job, shown.get(`${job.name} ${job.target}`))))
+  const said = together(placed.map((job) => readinessThere(job, shown.get(`${job.name} ${job.target}`))))
+  const running = placed.filter(({ name, target }) => shown.get(`${name} ${target}`)?.sub === 'running')
+  return said === 'back' ? yield* readinessSinceClaims(running, read.value.kvs) : said
+}
+
+/**
+ * A state from before the unit's claim may be left of an earlier time on that machine, which could not take it back: nobody knows
+ * yet whether the unit answers now.
+ */
+function* readinessSinceClaims(running: readonly Job[], states: readonly KeyValue[]): Program<Readiness> {
+  const read = yield* readRange(JOBS, prefixEnd(JOBS))
+  if (read.kind !== 'ok') return 'away'
+  const byKey = new Map([...states, ...read.value.kvs].map((kv) => [kv.key, kv]))
+  const isOld = ({ name, target = '' }: Job): boolean =>
+    (byKey.get(stateKey(name, target))?.modRevision ?? 0) < (byKey.get(jobKey(name, 'job-state'))?.createRevision ?? 0)
+  return running.some(isOld) ? 'silent' : 'back'
 }
 
 function readinessThere({ unit }: Job, state: UnitState | undefined): Readiness {

@@ -5,7 +5,7 @@
 
 import type { MachineId } from '../../history/event.ts'
 import { ok, type Outcome, type Program } from '../../runtime/operation.ts'
-import { type Delete, type LeaseId, prefixEnd, put, type Put, txn } from '../../store/contract.ts'
+import { type Delete, type KeyValue, type LeaseId, prefixEnd, put, type Put, txn } from '../../store/contract.ts'
 import type { Job, Snapshot } from '../snapshot.ts'
 import type { TargetState, UnitName } from '../unit.ts'
 import { decodeUnitState, encodeUnitState, type UnitState } from './codecs.ts'
@@ -19,6 +19,8 @@ export interface UnitStates {
   /** By unit, then by machine. */
   readonly states: readonly UnitState[]
   readonly unreadable: Snapshot['unreadable']
+  /** What they were read from. */
+  readonly kvs: readonly KeyValue[]
 }
 
 /** Reads what is said of all units by all machines, or of one unit, or by one machine. */
@@ -42,6 +44,7 @@ export function* readStates(
     revision: read.value.revision,
     states: states.sort(byUnitThenMachine),
     unreadable: unreadables.current(),
+    kvs: read.value.kvs,
   })
 }
 
