@@ -1,3 +1,4 @@
+import { type MachineSpec, majorityOf, membersOf } from '../machine/topology.ts'
 import { bootedWell } from './history/booted-well.ts'
 import { sharesId } from './fleet/registry-history.ts'
 import { held, type Invariant, undecided, violated } from './invariant.ts'
@@ -5,6 +6,7 @@ import { hasSlots } from './history/kinds.ts'
 import { clock } from './history/clock.ts'
 import { toleratedMs, settlingOf, UNSETTLED } from './history/settling.ts'
 import { traceOf } from './history/traces.ts'
+import type { View } from './history/view.ts'
 import { goneIn, stillOpen, waitOf, waitsOf } from './waits.ts'
 
 /**
@@ -22,7 +24,9 @@ export const machinesComeUp: Invariant = {
     if (settling === undefined) return UNSETTLED
     const { settle, judged } = settling
     let early = false
-    const present = view.topology.machines.filter(({ id }) => !goneIn(view).has(id) && !sharesId(view, id))
+    const present = view.topology.machines.filter(
+      (machine) => !goneIn(view).has(machine.id) && !sharesId(view, machine.id) && !needsLostStore(view, machine),
+    )
     for (const { id } of present) {
       if (bootedWell(view, id) !== undefined) continue
       const trace = traceOf(view, id)
@@ -39,4 +43,11 @@ export const machinesComeUp: Invariant = {
     const open = early ? stillOpen(waitsOf(view)) : undefined
     return open === undefined ? held(present.length) : undecided(open)
   },
+}
+
+/** A boot is good once the machine's member serves, or its fleet has joined. Neither can be where most members are gone for good. */
+function needsLostStore(view: View, { roles, fleet }: MachineSpec): boolean {
+  if (!roles.includes('etcd') && fleet === undefined) return false
+  const members = membersOf(view.topology)
+  return members.length > 0 && members.filter((id) => !goneIn(view).has(id)).length < majorityOf(members.length)
 }

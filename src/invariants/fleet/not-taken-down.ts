@@ -6,7 +6,7 @@ import { goesDown } from './going-down.ts'
 import { CLOCK_SLACK_MS, heardBy } from '../history/clock-slack.ts'
 import { held, type Invariant, violated } from '../invariant.ts'
 import { clock } from '../history/clock.ts'
-import { behindMs, unitOf, versionsDuring, versionsSince } from './registry-history.ts'
+import { behindMs, heardSince, unitOf, versionsDuring, versionsSince } from './registry-history.ts'
 import type { RegistryVersions } from './registry-version.ts'
 import { isSystemdsOwn, type Stop, stopsIn } from './stops.ts'
 import type { View } from '../history/view.ts'
@@ -91,7 +91,7 @@ function isOnCallThroughout(view: View, stop: Stop): boolean {
     isOnCall = wantedOn(snapshot, stop) === 'on call'
     if (!isOnCall) return false
   }
-  const before = versionsDuring(view, up.at - behindMs(view), up.at)
+  const before = versionsDuring(view, Math.min(up.at - behindMs(view), heardSince(view, up.at)), up.at)
   return isOnCall && !before.some(({ snapshot }) => snapshot.jobs.get(unit)?.targetState === 'launched')
 }
 

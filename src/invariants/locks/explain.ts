@@ -35,17 +35,20 @@ function explain(view: View): readonly Explanation[] {
         all.push({ version, attempt: certain, ...(contradiction === undefined ? {} : { contradiction }) })
         continue
       }
-      let attempt: Attempt | undefined
-      for (const candidate of open) {
-        if (candidate.begun.group !== version.group || contradicts(version, candidate) !== undefined) continue
-        attempt = candidate
-        open.delete(candidate)
-        break
-      }
+      const attempt = likeliest(open, version)
+      if (attempt) open.delete(attempt)
       all.push({ version, attempt })
     }
   }
   return all
+}
+
+/** Of several that fit, the last one before it: an earlier one, as of a boot that lost its power, has mostly never arrived. */
+function likeliest(open: ReadonlySet<Attempt>, version: Version): Attempt | undefined {
+  const fitting = [...open].filter(
+    (attempt) => attempt.begun.group === version.group && contradicts(version, attempt) === undefined,
+  )
+  return fitting.findLast(({ begun }) => begun.at <= version.event.at) ?? fitting[0]
 }
 
 /** Why this attempt cannot have made this version; undefined: it can. */

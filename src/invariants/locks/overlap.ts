@@ -27,10 +27,16 @@ const together = memoised((view): ReadonlyMap<Reboot, readonly Reboot[]> => {
         other.ended?.at !== started.at &&
         !slotFreedByOperator(view, other, reboot),
     )
-    all.set(reboot, [...others.toReversed(), reboot])
+    all.set(reboot, [...withoutFreed(view, others).toReversed(), reboot])
   }
   return all
 })
+
+/** Without those whose slot another of them may have: that one can have begun before a third, which took its own earlier. */
+const withoutFreed = (view: View, reboots: readonly Reboot[]): readonly Reboot[] =>
+  unlocks(view).length === 0
+    ? reboots
+    : reboots.filter((one) => !reboots.some((other) => other !== one && freed(view, one, other)))
 
 const unlocks = memoised((view): readonly Version[] =>
   explanations(view)
