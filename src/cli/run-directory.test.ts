@@ -5,7 +5,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals'
 import { formats } from '../reporting/formats/index.ts'
+import { parseResult } from '../reporting/result-codec.ts'
 import { passingSample } from '../reporting/sample-result.ts'
+import { parseSchedule } from '../schedule/codec.ts'
 import { UsageError } from './exit.ts'
 import { headerOf, openDirectory } from './run-directory.ts'
 
@@ -36,6 +38,14 @@ describe('the directory of a run', () => {
     ]
     const files = new Set(['.seatrial', ...known, ...formats.map(({ fileName }) => fileName)])
     expect(readdirSync(at('new/one')).toSorted()).toEqual([...files].toSorted())
+  })
+
+  test('has a find as it was drawn, also in its result', async () => {
+    using directory = open()
+    const drawn = { ...result.schedule, seed: 77 }
+    await directory.write({ ...result, origin: { seed: 1, run: 1, drawn } })
+    expect(parseSchedule(readFileSync(at('drawn.json'), 'utf8'))).toEqual(drawn)
+    expect(parseResult(readFileSync(at('result.json'), 'utf8')).origin?.drawn).toEqual(drawn)
   })
 
   test('has nothing of an earlier run from the moment that the next begins, and keeps what is no run’s', async () => {

@@ -16,9 +16,10 @@ import { runId } from './results.ts'
 const SCHEDULE = 'schedule.json'
 const HISTORY = 'history.jsonl'
 
-/** What a run leaves: how to find it again first, since a disk may be full before the end. */
-const FILES: readonly (readonly [string, (result: RunResult) => string | Iterable<string>])[] = [
+/** What a run leaves: how to find it again first, since a disk may be full before the end. Undefined: this run has no such file. */
+const FILES: readonly (readonly [string, (result: RunResult) => string | Iterable<string> | undefined])[] = [
   [SCHEDULE, ({ schedule }) => formatSchedule(schedule)],
+  ['drawn.json', ({ origin }) => origin?.drawn && formatSchedule(origin.drawn)],
   [HISTORY, ({ events, ...about }) => historyLines({ header: headerOf(about), events })],
   ...formats
     .toSorted((one, other) => Number(other.id === 'json') - Number(one.id === 'json'))
@@ -94,7 +95,8 @@ class RunDirectory implements Disposable {
     const lost = new Map<string, string>()
     for (const [name, textOf] of FILES) {
       try {
-        await replaceFile(join(this.path, name), textOf(result))
+        const text = textOf(result)
+        if (text !== undefined) await replaceFile(join(this.path, name), text)
       } catch (error) {
         lost.set(name, reasonOf(error))
       }

@@ -92,6 +92,7 @@ const origin = z.object({
   seed: z.number(),
   run: z.number(),
   shrunk: z.object({ fromSteps: z.number(), runs: z.number(), ms: z.number() }).exactOptional(),
+  drawn: scheduleSchema.exactOptional(),
   invariant: z.string().exactOptional(),
   fingerprint: z.string().exactOptional(),
   times: z.number().exactOptional(),

@@ -12,6 +12,8 @@ export interface Origin {
   readonly run: number
   /** What shrinking did. */
   readonly shrunk?: { readonly fromSteps: number; readonly runs: number; readonly ms: number }
+  /** The schedule before it was shrunk. Absent: nothing was found, or an older version hunted. */
+  readonly drawn?: Schedule
   /** The promise by which it was found. Absent: nothing was found, or an older version hunted. */
   readonly invariant?: string
   /** Finds with the same one are the same bug. Absent: nothing was found, or an older version hunted. */

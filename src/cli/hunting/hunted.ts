@@ -45,7 +45,8 @@ function runsOf(outcome: HuntOutcome, seed: number, about: AboutHunt): readonly 
     resultOf(tried, { ...about, wallMs: tried.wallMs, ...(origin && { origin }) })
   const bug = ({ minimal, run, original, shrink, invariant, times = 1, fingerprint }: Caught): RunResult => {
     const shrunk = { fromSteps: original.steps.length, runs: shrink.runs, ms: Math.round(shrink.ms) }
-    return result(minimal, { seed, run, shrunk, invariant, times, ...(fingerprint !== undefined && { fingerprint }) })
+    const origin = { seed, run, shrunk, drawn: original, invariant, times }
+    return result(minimal, { ...origin, ...(fingerprint !== undefined && { fingerprint }) })
   }
   switch (outcome.kind) {
     case 'held':
