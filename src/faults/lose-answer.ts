@@ -79,10 +79,12 @@ export const loseAnswerFault: Fault<LoseAnswer> = {
   },
   simpler(step) {
     const [{ lateMs, ...atOnce }, { oneIn, ...each }] = [step, step]
+    const { count, ...always } = each
     return [
       ...(lateMs === undefined ? [] : [atOnce]),
       ...(oneIn === undefined ? [] : [each]),
-      ...(step.count === 1 ? [] : [{ ...each, count: 1 }]),
+      ...(count === undefined ? [] : [always]),
+      ...(count === 1 ? [] : [{ ...each, count: 1 }]),
     ]
   },
   targets: ({ machine }) => [`the answers to ${machine}`],

@@ -1,4 +1,5 @@
 import { expect, test } from '@jest/globals'
+import { spare } from '../actions/set-max.ts'
 import { bootGood, rebootWanted } from '../locksmith/daemon.ts'
 import { acquire } from '../locksmith/lock.ts'
 import type { Platform } from '../machine/platform.ts'
@@ -117,4 +118,15 @@ test('a flooded run that breaks no promise that is looked for is played to its e
   expect(hunter.look(schedule, new Tally())).toBeUndefined()
   expect(tried.recording.events.length).toBeGreaterThan(mostEventsOf(schedule))
   expect(tried.recording.events.at(-1)).toMatchObject({ kind: 'phase', phase: 'judge' })
+})
+
+test('a find on the reference is not shrunk to a limit that its group cannot spare', () => {
+  const lonely = cluster({ both: 5 }).machines.map((machine, index) => ({ ...machine, group: index < 4 ? '' : 'own' }))
+  const asks = ['m0', 'm1', 'm4'].map((machine) => ({ when: { at: 1_000 }, do: 'ask-reboot' as const, machine }))
+  const steps = [{ when: { at: 0 }, do: 'set-max' as const, group: '', max: 2 }, ...asks]
+  const hunter = new Hunter({ world: simWorld, platform: reference, clock: () => 0, invariant: 'etcd-quorum' })
+  const hit = hunter.look({ ...short, tuning: QUICK, topology: { machines: lonely }, steps }, new Tally())!
+  const { topology, steps: left } = hunter.shrink(hit, 'etcd-quorum').minimal.schedule
+  expect(left.filter((step) => step.do === 'set-max' && step.max > spare(topology, step.group))).toEqual([])
+  expect(topology.machines.map(({ group }) => group)).toContain('own')
 })

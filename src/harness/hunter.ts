@@ -1,5 +1,6 @@
 // What a hunt does with each schedule: runs it, knows whether that ends the hunt, and shrinks what it found.
 
+import { spare } from '../actions/set-max.ts'
 import { causeOf } from '../invariants/fingerprint.ts'
 import { etcdQuorum } from '../invariants/locks/etcd-quorum.ts'
 import { replicasAvailable } from '../invariants/fleet/replicas-available.ts'
@@ -132,7 +133,8 @@ export class Hunter {
 
   /**
    * Whether a smaller schedule is still about the platform. Where the reference breaks a promise too, that says something of the
-   * cluster or of what is done to it. On trial itself, the reference may break none but those that it broke before.
+   * cluster or of what is done to it. On trial itself, the reference may break none but those that it broke before,
+   * and not by a limit that any platform would break them with.
    */
   #soundFor({ schedule, judgement }: Tried): (smaller: Tried) => boolean {
     const { world, platform } = this.#options
@@ -140,6 +142,7 @@ export class Hunter {
     const brokenBefore = platform === reference ? violatedBy(judgement) : brokenAnyway(schedule)
     return (smaller) => {
       if (smaller.judgement.verdict !== 'violated') return false
+      if (platform === reference && allowsTooMany(smaller.schedule) && !allowsTooMany(schedule)) return false
       const broken = platform === reference ? violatedBy(smaller.judgement) : brokenAnyway(smaller.schedule)
       return broken.every((id) => brokenBefore.includes(id))
     }
@@ -185,6 +188,10 @@ function isBreach({ judgement }: Tried, invariant: string, among: readonly strin
   const broken = violatedBy(judgement)
   return judgement.verdict === 'violated' && broken.includes(invariant) && broken.every((id) => among.includes(id))
 }
+
+/** Whether a step lets more machines reboot at once than their group can spare. */
+const allowsTooMany = ({ steps, topology }: Schedule): boolean =>
+  steps.some((step) => step.do === 'set-max' && step.max > spare(topology, step.group))
 
 /** Whether a unit file of the one is none of the other's. */
 function hasOtherFiles({ steps }: Schedule, { steps: before }: Schedule): boolean {

@@ -1,7 +1,7 @@
 // What minimising does about the cluster: one of a few plain ones, if that will do, or else its own with less in it.
 
 import { reboots } from '../../actions/ask-reboot.ts'
-import { hasFleet, hasUpdates, type MachineSpec, membersOf, type Topology } from '../../machine/topology.ts'
+import { hasFleet, hasUpdates, type MachineSpec, membersOf, type Topology, updatersOf } from '../../machine/topology.ts'
 import { QUICK, QUICK_UPDATES, type Tuning } from '../../machine/tuning.ts'
 import { fleetTimes } from '../../schedule/fleet-arbitrary.ts'
 import { namedBy, notApplicable, renamed } from '../../schedule/kinds.ts'
@@ -43,6 +43,7 @@ export function onPlainClusters(
 ): readonly Schedule[] {
   const sizes = Array.from({ length: mostMachines }, (_, index) => index + 1)
   const plain = sizes.flatMap((size) => plainPlaces(size).map((places) => onCluster(schedule, places)))
+  if (schedule.topology.machines.some(({ after }) => after)) plain.push(...plain.flatMap(withLastInOrder))
   const own = schedule.topology.machines.map(timesOf).find((times) => Object.keys(times).length > 0)
   if (own === undefined) return plain
   const { startsAt } = schedule
@@ -59,8 +60,17 @@ export function onPlainClusters(
   })
 }
 
-/** Whether and when a machine may reboot, and how long that takes. */
-const timesOf = ({ strategy, window, blackout, bootMs, soakMs }: MachineSpec): Partial<MachineSpec> => ({
+/** Of those that update, the last one comes after the others. */
+function withLastInOrder(schedule: Schedule): readonly Schedule[] {
+  const { machines } = schedule.topology
+  const updaters = updatersOf(schedule.topology)
+  const [after, last] = [updaters.slice(0, -1), updaters.at(-1) ?? '']
+  return after.length === 0 ? [] : [{ ...schedule, topology: withOne(machines, last, (each) => ({ ...each, after })) }]
+}
+
+/** What a machine follows, whether and when it may reboot, and how long that takes. */
+const timesOf = ({ channel, strategy, window, blackout, bootMs, soakMs }: MachineSpec): Partial<MachineSpec> => ({
+  ...(channel !== undefined && channel !== 'alpha' && { channel }),
   ...(strategy === 'off' && { strategy }),
   ...(window && { window }),
   ...(blackout && { blackout }),
@@ -81,8 +91,12 @@ function onCluster(schedule: Schedule, places: readonly Place[]): Schedule {
     ...(hasFleet(topology) && { fleet: { metadata: {} } }),
   }))
   const rebootable = reboots({ machines: bare })
-  const updates = (id: string) => hasUpdates(topology) && (rebootable.length === 0 || rebootable.includes(id))
-  const machines = bare.map((machine) => (updates(machine.id) ? { ...machine, channel: 'alpha' } : machine))
+  const machines = bare.map((machine): MachineSpec => {
+    if (!hasUpdates(topology)) return machine
+    // where each reboot would take the store's quorum, on any platform, machines update and stay up
+    if (rebootable.length === 0) return { ...machine, strategy: 'off', channel: 'alpha' }
+    return rebootable.includes(machine.id) ? { ...machine, channel: 'alpha' } : machine
+  })
   const folded = new Map(ids.map((id, index) => [id, ids[index % places.length] ?? id]))
   const groups = new Set(places.map(({ group }) => group))
   const steps = schedule.steps
@@ -126,6 +140,18 @@ const notAfter =
     const others = after?.filter((first) => first !== id) ?? []
     return others.length === 0 ? machine : { ...machine, after: others }
   }
+
+/** Machines that no step names stand in another order. */
+export function otherPlaces(search: Search): void {
+  const { steps, topology } = search.best
+  const named = new Set(steps.flatMap(namedBy))
+  const { machines } = topology
+  machines.some((machine, index) => {
+    const next = machines[index + 1]
+    if (next === undefined || named.has(machine.id) || named.has(next.id)) return false
+    return search.try({ ...search.best, topology: { machines: machines.toSpliced(index, 2, next, machine) } })
+  })
+}
 
 /** Each machine as it would be if nobody had said anything special of it. */
 export function plainMachines(search: Search): void {

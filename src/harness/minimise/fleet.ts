@@ -80,7 +80,10 @@ export function plainUnits(search: Search): void {
 
 const COMMANDS = /^ExecStart=.*\n/gm
 
-/** With a program that is told nothing, or one thing less; with its last command alone; with no empty lines but between sections. */
+/**
+ * With a program that is told nothing, or one thing less; with its last command alone; with no empty lines but between sections; with
+ * the usual words for yes and for another unit; with one unit less in a list.
+ */
 function plainerFiles(file: string): readonly string[] {
   const last = file.match(COMMANDS)?.at(-1) ?? ''
   const tidy = `${file.replaceAll(/\s*\n/g, '\n').trim().replaceAll('\n[', '\n\n[')}\n`
@@ -89,6 +92,9 @@ function plainerFiles(file: string): readonly string[] {
     ...[...last.matchAll(/ --[\w-]+(?: [^\s-]\S*)?/g)].map(([option]) => file.replace(option, '')),
     file.replaceAll(COMMANDS, '').replace('[Service]\n', (section) => section + last),
     tidy,
+    file.replace(/^Global=.*$/m, 'Global=true'),
+    file.replace(/^(?:OnFailure|Requisite)=/m, 'Requires='),
+    ...[...file.matchAll(/(?<=^\w+=.*\.service) \S+\.service\b/gm)].map(([name]) => file.replace(name, '')),
   ]
 }
 
@@ -105,12 +111,25 @@ function renaming(schedule: Schedule, called: (text: string) => string): Schedul
     : { ...schedule, steps }
 }
 
+const unitsIn = ({ steps }: Schedule): readonly string[] =>
+  [...new Set(steps.flatMap((step) => ('unit' in step ? step.unit : [])))].toSorted()
+
+/** Gives a schedule that is made from this one what it expects. Where none of its units has to run, none that takes their place has. */
+export function expectingAs(first: Schedule): (schedule: Schedule) => Schedule {
+  const { expect } = first
+  const excused = expect?.notRunning ?? []
+  if (expect === undefined || excused.length === 0 || unitsIn(first).some((unit) => !excused.includes(unit))) {
+    return expectedOfSteps
+  }
+  return (schedule) => expectedOfSteps({ ...schedule, expect: { ...expect, notRunning: unitsIn(schedule) } })
+}
+
 /** The schedule, which expects nothing of units that none of its steps names any more. */
-export function expectedOfSteps(schedule: Schedule): Schedule {
-  const { expect, steps } = schedule
+function expectedOfSteps(schedule: Schedule): Schedule {
+  const { expect } = schedule
   if (expect?.notRunning === undefined) return schedule
   const { notRunning, ...others } = expect
-  const left = [...new Set(notRunning)].filter((name) => steps.some((step) => 'unit' in step && step.unit === name))
+  const left = unitsIn(schedule).filter((unit) => notRunning.includes(unit))
   if (left.length > 0) return { ...schedule, expect: { ...others, notRunning: left } }
   const { expect: _, ...bare } = schedule
   return others.violated.length === 0 ? bare : { ...bare, expect: others }

@@ -6,14 +6,15 @@
 
 import type { Event } from '../../history/event.ts'
 import { type Schedule, scheduleSchema } from '../../schedule/schedule.ts'
-import { dropMachines, plainCluster, plainMachines, plainTuning } from './cluster.ts'
-import { expectedOfSteps, plainFleet, plainUnits, unitsFirst, withoutZones } from './fleet.ts'
+import { dropMachines, otherPlaces, plainCluster, plainMachines, plainTuning } from './cluster.ts'
+import { expectingAs, plainFleet, plainUnits, unitsFirst, withoutZones } from './fleet.ts'
 import { dropCauses, dropSkipped } from './history.ts'
+import { otherKindsThen, otherReleases, otherSeeds } from './neighbours.ts'
 import { Search } from './search.ts'
 import { FEW_STEPS, oneFault, otherInstants, otherSteps, smallStories } from './stories.ts'
 import { dropChunks, dropPairs, dropSingles, otherOrders, plainFields, plainKinds, plainPlaces } from './steps.ts'
 import { plainInstants, plainLengths } from './times.ts'
-import { plainChannels, plainVersions, withoutPromotions } from './updates.ts'
+import { configuredAlready, plainChannels, plainVersions, withoutPromotions } from './updates.ts'
 import { plainWindows } from './windows.ts'
 
 export interface Minimised {
@@ -53,7 +54,14 @@ export function minimise(
     history = () => [],
   }: MinimiseOptions,
 ): Minimised {
-  const search = new Search(schedule, fails, { keepTopology, leastMembers, maxRuns, stop, history })
+  const expecting = expectingAs(schedule)
+  const search = new Search(schedule, (candidate) => fails(expecting(candidate)), {
+    keepTopology,
+    leastMembers,
+    maxRuns,
+    stop,
+    history,
+  })
   const fields = (each: Search): void => plainFields(each, keepFiles)
   const ofCluster = (...passes: readonly Pass[]) => (keepTopology ? [] : passes)
   const stages: readonly (readonly Pass[])[] = [
@@ -66,7 +74,7 @@ export function minimise(
     [
       unitsFirst,
       dropSingles,
-      ...ofCluster(dropMachines, plainMachines),
+      ...ofCluster(configuredAlready, dropMachines, plainMachines),
       plainVersions,
       ...(keepFiles ? [] : ofCluster(withoutZones, plainUnits)),
       fields,
@@ -75,7 +83,7 @@ export function minimise(
       plainKinds,
       plainPlaces,
     ],
-    [dropCauses, otherOrders, dropPairs],
+    [dropCauses, otherOrders, dropPairs, ...ofCluster(otherPlaces)],
   ]
   const getsFurther = (stage: readonly Pass[]): boolean => {
     const before = search.best
@@ -85,9 +93,11 @@ export function minimise(
   while (stages.some(getsFurther));
   if (!keepTopology && !search.spent) {
     smallStories(search, keepFiles)
-    while ([...stages, [oneFault], [whereFew(otherInstants)], [whereFew(otherSteps)]].some(getsFurther));
+    const near = [otherReleases, otherKindsThen, otherSeeds]
+    const last = [...near, oneFault, whereFew(otherInstants), whereFew(otherSteps)].map((pass) => [pass])
+    while ([...stages, ...last].some(getsFurther));
   }
-  return { schedule: fieldsInOrder(expectedOfSteps(search.best)), runs: search.runs }
+  return { schedule: fieldsInOrder(expecting(search.best)), runs: search.runs }
 }
 
 type Pass = (search: Search) => unknown

@@ -33,6 +33,7 @@ const MEASURES: readonly ((schedule: Schedule) => number)[] = [
   ({ topology }) => sum(topology.machines, oddities),
   ({ steps }) => sum(steps, ({ do: kind }) => placeOf(kind) + (kinds[kind].rare ? RARE : 0)),
   ({ steps }) => sum(steps, ({ when }) => awkwardness(when)),
+  ({ steps }) => sum(steps, (step) => ('file' in step && /^Global=(?!true$)/m.test(step.file ?? '') ? 1 : 0)),
   ({ steps }) => sum(steps, (step) => JSON.stringify({ ...step, when: 0, forMs: 0 }).replaceAll(NUMBER, ':0').length),
   ({ steps }) => sum(numbersIn(steps), unroundness),
   ({ steps }) => sum(steps, ({ when }) => ('on' in when ? TRIGGER_EVENTS.indexOf(when.on) : 0)),

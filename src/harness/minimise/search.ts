@@ -1,14 +1,14 @@
 // The best schedule so far, and what becomes of proposals. One that is simpler and still fails takes its place.
 
 import type { Event } from '../../history/event.ts'
-import { membersOf } from '../../machine/topology.ts'
+import { type MachineSpec, membersOf } from '../../machine/topology.ts'
 import { namedBy, placeOf, renamed } from '../../schedule/kinds.ts'
 import { type Schedule, type Step, stepProblems, TRIGGER_EVENTS } from '../../schedule/schedule.ts'
 import { settingProblems } from '../../schedule/setting-schema.ts'
 import { delayOf, isSimpler, MOST_PLAIN_SEED, simplestFirst, textOf } from './order.ts'
 
 /** Tried in place of a drawn seed. */
-const PLAIN_SEEDS = Array.from({ length: MOST_PLAIN_SEED + 1 }, (_, seed) => seed)
+export const PLAIN_SEEDS = Array.from({ length: MOST_PLAIN_SEED + 1 }, (_, seed) => seed)
 
 export interface SearchOptions {
   /** True: the cluster is somebody's own, and its machines keep their names. */
@@ -136,12 +136,24 @@ function inNormalForm(schedule: Schedule, keepTopology: boolean): Schedule {
   return {
     ...schedule,
     topology: {
-      machines: order.flatMap((id, index) => {
+      machines: order.flatMap((id) => {
         const machine = machines.find((each) => each.id === id)
-        return machine ? [{ ...machine, id: `m${index}` }] : []
+        return machine ? [called(machine, names)] : []
       }),
     },
     steps: steps.map((step) => renamed(step, names)),
+  }
+}
+
+/** The machine under its new name, which knows others by theirs. */
+function called(machine: MachineSpec, names: ReadonlyMap<string, string>): MachineSpec {
+  const to = (id: string): string => names.get(id) ?? id
+  const { id, after, fleet } = machine
+  return {
+    ...machine,
+    id: to(id),
+    ...(after && { after: after.map(to).toSorted() }),
+    ...(fleet?.id !== undefined && { fleet: { ...fleet, id: to(fleet.id) } }),
   }
 }
 

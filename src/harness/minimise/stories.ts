@@ -9,13 +9,13 @@ import { onPlainClusters, quickFor } from './cluster.ts'
 import { bringsUnit, PLAIN_FILE } from './fleet.ts'
 import type { Search } from './search.ts'
 
-const MOST_MACHINES = 3
+export const MOST_MACHINES = 3
 
 /** With more steps there are too many ways to change a find. */
 export const FEW_STEPS = 4
 
 /** Of each kind of schedules so many are tried, where a trial costs little; with units or updates it takes three times as long. */
-const mostRuns = ({ tuning }: Schedule): number => (tuning.fleet || tuning.updates ? 200 : 600)
+export const mostRuns = ({ tuning }: Schedule): number => (tuning.fleet || tuning.updates ? 200 : 600)
 
 const AT_ONCE: When = { at: 0 }
 /** When what was asked for at once is answered, and when it is done. */
@@ -53,6 +53,8 @@ export function smallStories(search: Search, keepFiles: boolean): void {
     }),
   ]
   if (search.startOver(short, mostRuns(best)) || best.steps.length < 2) return
+  const hasTwoFiles = !keepFiles && best.steps.filter(bringsUnit).length > 1
+  if (hasTwoFiles && search.startOver(withSteps(twoUnits), mostRuns(best) / 2)) return
   const stories = withSteps((setting) => {
     const opening = openingOf(setting, best.steps)
     return [...anyStep({ ...setting, steps: [opening] }), ...another(opening)].map((next) => [opening, next])
@@ -77,6 +79,28 @@ function another(first: Step): readonly Step[] {
   const instants = [AT_ONCE, LATER, { at: 2_000 }]
   if (first.do === 'publish') return instants.map((when) => ({ ...first, when, version: LADDER[1] }))
   return first.do === 'start-unit' ? instants.map((when) => ({ ...first, when, unit: 'b.service' })) : []
+}
+
+/** How one unit speaks of another. */
+const TIES = [
+  (other: string) => `[Unit]\nRequires=${other}\n\n${PLAIN_FILE}`,
+  ...['Conflicts', 'MachineOf', 'Replaces'].map(
+    (option) => (other: string) => `${PLAIN_FILE}\n[X-Fleet]\n${option}=${other}\n`,
+  ),
+]
+
+/** Two units of which one speaks of the other, or one that is given another file. */
+function twoUnits(setting: Schedule): readonly (readonly Step[])[] {
+  const machine = setting.topology.machines[0]?.id ?? ''
+  const start = (when: When, unit: string, file: string): Step => ({ when, do: 'start-unit', machine, unit, file })
+  const [a, b] = ['a.service', 'b.service']
+  return [AT_ONCE, LATER].flatMap((when) => [
+    [start(AT_ONCE, a, PLAIN_FILE), start(when, a, `${PLAIN_FILE}Nice=1\n`)],
+    ...TIES.flatMap((tie) => [
+      [start(AT_ONCE, a, PLAIN_FILE), start(when, b, tie(a))],
+      [start(AT_ONCE, a, tie(b)), start(when, b, PLAIN_FILE)],
+    ]),
+  ])
 }
 
 /** The find's own steps, or all but one, at other instants and on a small cluster. */
@@ -105,11 +129,16 @@ export function otherSteps(search: Search): void {
   const { best } = search
   const others = [best, ...onSmallClusters(best)].flatMap((setting) =>
     [...anyStep(setting), ...setting.steps.flatMap(failing)].flatMap((step) =>
-      setting.steps.map((_, index) => ({ ...setting, steps: setting.steps.with(index, step) })),
+      setting.steps.flatMap((own, index) =>
+        isOpening(own, index) && own.do !== step.do ? [] : { ...setting, steps: setting.steps.with(index, step) },
+      ),
     ),
   )
-  search.trySimplest(others, mostRuns(best))
+  search.trySimplest(others, mostRuns(best) / 2)
 }
+
+/** Without its first unit or release little is left of a find. */
+const isOpening = (step: Step, index: number): boolean => index === 0 && (bringsUnit(step) || step.do === 'publish')
 
 /** What people did in the find, with one fault in the place of all: several often do together what another does alone. */
 export function oneFault(search: Search): void {
@@ -125,25 +154,24 @@ export function oneFault(search: Search): void {
 }
 
 /**
- * What can be done to a machine, a unit or a release of the schedule. A fault lasts as long as one that it has, or for two calls; where
- * units run, until they have moved.
+ * What can be done to a machine, a unit or a release of the schedule. A fault lasts for two calls; where units run, until they have
+ * moved; and as long as any that the schedule has.
  */
-function anyStep(schedule: Schedule): readonly Step[] {
-  const { topology, tuning, steps } = schedule
+export function anyOperation({ topology, tuning, steps }: Schedule): readonly Operation[] {
   const own = steps.flatMap((step) => ('forMs' in step ? (step.forMs ?? []) : []))
-  const lengths = [...new Set([(tuning.fleet ? 10 : 2) * tuning.callTimeoutMs, ...own])]
+  const forMs = Math.max((tuning.fleet ? 10 : 2) * tuning.callTimeoutMs, ...own)
   const daemon = tuning.fleet ? 'fleet' : tuning.updates ? 'update engine' : 'lock daemon'
-  const ofMachines = topology.machines.flatMap(({ id: machine }) =>
-    lengths.flatMap((forMs): readonly Operation[] => [
-      ...plainSteps(machine, forMs),
-      { do: 'cut', machine, direction: 'both', forMs },
-      { do: 'crash-daemon', machine, daemon, forMs },
-    ]),
-  )
-  return [...ofMachines, ...steps.flatMap(undoing)]
-    .filter((step) => notApplicable(step, topology) === undefined)
-    .flatMap((step) => momentsIn(schedule).map((when): Step => ({ when, ...step })))
+  const ofMachines = topology.machines.flatMap(({ id: machine }): readonly Operation[] => [
+    ...plainSteps(machine, forMs),
+    { do: 'cut', machine, direction: 'both', forMs },
+    { do: 'crash-daemon', machine, daemon, forMs },
+  ])
+  return [...ofMachines, ...steps.flatMap(undoing)].filter((step) => notApplicable(step, topology) === undefined)
 }
+
+/** Each of those at each moment. */
+const anyStep = (schedule: Schedule): readonly Step[] =>
+  anyOperation(schedule).flatMap((step) => momentsIn(schedule).map((when): Step => ({ when, ...step })))
 
 function undoing(step: Step): readonly Operation[] {
   if (step.do === 'start-unit') return ENDS.map((end) => ({ do: end, machine: step.machine, unit: step.unit }))
@@ -153,5 +181,5 @@ function undoing(step: Step): readonly Operation[] {
 const ENDS = ['stop-unit', 'unload-unit', 'destroy-unit'] as const
 
 /** A release as one that is refused, and as one that its machine falls back from. */
-const failing = (step: Step): readonly Step[] =>
+export const failing = (step: Step): readonly Step[] =>
   step.do === 'publish' ? (['corrupt', 'hangs'] as const).map((behaviour) => ({ ...step, behaviour })) : []

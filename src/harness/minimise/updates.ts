@@ -33,11 +33,24 @@ export function withoutPromotions(search: Search): void {
   const others = steps.flatMap((step): readonly Step[] => {
     if (step.do === 'promote') return []
     if (step.do === 'set-policy') return [{ ...step, track: 'alpha' }]
+    if (step.do === 'configure' && step.channel !== undefined) return [{ ...step, channel: 'alpha' }]
     return step.do === 'publish'
       ? [{ ...step, when: reached.get(step.version) ?? step.when, channel: 'alpha' }]
       : [step]
   })
   search.try({ ...best, topology: { machines }, steps: others })
+}
+
+/** A machine has from the beginning what a step configures. */
+export function configuredAlready(search: Search): void {
+  for (const step of search.best.steps) {
+    const { steps, topology } = search.best
+    if (step.do !== 'configure' || step.text !== undefined || !steps.includes(step)) continue
+    const { channel, strategy, window } = step
+    const settings = { ...(channel && { channel }), ...(strategy && { strategy }), ...(window && { window }) }
+    const machines = topology.machines.map((each) => (each.id === step.machine ? { ...each, ...settings } : each))
+    search.try({ ...search.best, topology: { machines }, steps: steps.filter((each) => each !== step) })
+  }
 }
 
 /** No machine updates itself, or else all that do have the same channel. */

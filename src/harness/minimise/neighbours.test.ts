@@ -1,0 +1,65 @@
+import { describe, expect, test } from '@jest/globals'
+import type { MachineSpec } from '../../machine/topology.ts'
+import { QUICK_UPDATES } from '../../machine/tuning.ts'
+import { cluster } from '../../schedule/arbitrary.ts'
+import type { Schedule, Step } from '../../schedule/schedule.ts'
+import { minimise } from './minimise.ts'
+
+const PUBLISH: Step = { when: { at: 0 }, do: 'publish', version: '1.1.0', channel: 'alpha' }
+const HANG: Step = { when: { at: 0 }, do: 'hang', machine: 'm2', forMs: 1_000 }
+
+function smallest(machines: readonly Partial<MachineSpec>[], steps: Step[], fails: (each: Schedule) => boolean) {
+  const plain = cluster({ both: machines.length }).machines
+  const topology = { machines: plain.map((machine, index) => ({ ...machine, channel: 'alpha', ...machines[index] })) }
+  const drawn: Schedule = { seatrial: 'schedule', version: 1, seed: 0, topology, tuning: QUICK_UPDATES, steps }
+  expect(fails(drawn)).toBe(true)
+  return minimise(drawn, fails, { keepTopology: false }).schedule
+}
+
+const has = ({ steps }: Schedule, kind: Step['do']): boolean => steps.some((step) => step.do === kind)
+
+describe('minimise changes two things at once:', () => {
+  test('a smaller cluster and a step less with a release that fails', () => {
+    const policy: Step = { when: { at: 0 }, do: 'set-policy', track: 'alpha', policy: { safeMode: true } }
+    const isBad = ({ steps }: Schedule) => steps.some((step) => step.do === 'publish' && step.behaviour === 'corrupt')
+    const fails = (each: Schedule) =>
+      has(each, 'publish') &&
+      has(each, 'set-policy') &&
+      (isBad(each)
+        ? each.topology.machines.length === 1 && each.steps.length === 2
+        : each.topology.machines.length === 3 && has(each, 'hang'))
+    const { topology, steps } = smallest([{}, {}, {}], [PUBLISH, policy, HANG], fails)
+    expect([topology.machines.length, steps[0]]).toEqual([1, { ...PUBLISH, behaviour: 'corrupt' }])
+  })
+
+  test('a setting from the beginning in the place of a step', () => {
+    const moved: Step = { when: { at: 0 }, do: 'configure', machine: 'm0', channel: 'beta' }
+    const fails = ({ topology, steps }: Schedule) =>
+      [...topology.machines, ...steps.filter((step) => step.do === 'configure')].some((each) => each.channel === 'beta')
+    const { topology, steps } = smallest([{}, {}, {}], [moved], fails)
+    expect([topology.machines.map(({ channel }) => channel), steps]).toEqual([['beta'], []])
+  })
+
+  test('a rounder instant with another seed', () => {
+    const late: Step = { when: { at: 1_234 }, do: 'withdraw', version: '1.1.0' }
+    const fails = ({ seed, steps }: Schedule) => {
+      const { when } = steps.find((step) => step.do === 'withdraw') ?? {}
+      return when !== undefined && 'at' in when && when.at === (seed === 2 ? 1_000 : 1_234)
+    }
+    expect(smallest([{}], [late], fails)).toMatchObject({ seed: 2, steps: [{ when: { at: 1_000 } }] })
+  })
+})
+
+test('a machine that comes after others still does when they have other names', () => {
+  const fails = ({ topology, steps }: Schedule) =>
+    steps.some(
+      (step) =>
+        step.do === 'hang' && topology.machines.some(({ id, after }) => id === step.machine && after?.length === 2),
+    )
+  const { topology } = smallest([{}, {}, { after: ['m0', 'm1'] }], [HANG], fails)
+  expect(topology.machines.map(({ id, after }) => [id, after])).toEqual([
+    ['m0', ['m1', 'm2']],
+    ['m1', undefined],
+    ['m2', undefined],
+  ])
+})

@@ -1,0 +1,72 @@
+// Schedules that differ from a find in two things, neither of which can change alone: a step goes if another is of another kind, a
+// smaller cluster will do if the release is a bad one. They keep the find's own instants, so they are few, and likelier to fail than
+// the small schedules of stories.ts.
+
+import { isFault, notApplicable } from '../../schedule/kinds.ts'
+import type { Operation, Schedule, Step } from '../../schedule/schedule.ts'
+import { onPlainClusters } from './cluster.ts'
+import { PLAIN_SEEDS, type Search } from './search.ts'
+import { anyOperation, failing, MOST_MACHINES, mostRuns } from './stories.ts'
+
+/** The steps, and the steps without each one of them. */
+const orOneLess = (steps: readonly Step[]): readonly (readonly Step[])[] => [
+  steps,
+  ...steps.map((_, index) => steps.toSpliced(index, 1)),
+]
+
+const onOwnAndSmallClusters = (schedule: Schedule): readonly Schedule[] => [
+  schedule,
+  ...onPlainClusters(schedule, Math.min(MOST_MACHINES, schedule.topology.machines.length)),
+]
+
+/** Any kind of step in the place of one, at an instant that the find has; or in the place of two, if the other is a fault. */
+export function otherKindsThen(search: Search): void {
+  const { best } = search
+  const operations = anyOperation(best)
+  const forGood = operations.flatMap(neverMended).filter((each) => notApplicable(each, best.topology) === undefined)
+  const others = best.steps.flatMap(({ when }, index) =>
+    [...operations, ...forGood].flatMap((operation) => {
+      const steps = best.steps.with(index, { when, ...operation })
+      return [steps, ...steps.flatMap((step, at) => (at !== index && isFault(step) ? [steps.toSpliced(at, 1)] : []))]
+    }),
+  )
+  trySimplest(
+    search,
+    others.map((steps) => ({ ...best, steps })),
+  )
+}
+
+const neverMended = (operation: Operation): readonly Operation[] =>
+  operation.do === 'power-cut' ? [{ do: operation.do, machine: operation.machine }] : []
+
+/** A release that fails keeps a machine at its update, as a second machine or a fault may have done. */
+export function otherReleases(search: Search): void {
+  const { best } = search
+  const others = best.steps.flatMap((step, index) =>
+    failing(step).flatMap((other) => orOneLess(best.steps.with(index, other))),
+  )
+  trySimplest(
+    search,
+    others
+      .flatMap((steps) => [steps, othersLater(steps)])
+      .flatMap((steps) => onOwnAndSmallClusters({ ...best, steps })),
+  )
+}
+
+const othersLater = (steps: readonly Step[]): readonly Step[] =>
+  steps.map((step, index) => ({ ...step, when: { at: index === 0 ? 0 : 1_000 } }))
+
+/** A step comes at once or after a second, or a smaller cluster will do, if latencies are those of another seed. */
+export function otherSeeds(search: Search): void {
+  const { best } = search
+  const timed = best.steps.flatMap((step, index) =>
+    [0, 1_000].map((at) => ({ ...best, steps: best.steps.with(index, { ...step, when: { at } }) })),
+  )
+  trySimplest(
+    search,
+    [...timed, ...onOwnAndSmallClusters(best)].flatMap((each) => PLAIN_SEEDS.map((seed) => ({ ...each, seed }))),
+  )
+}
+
+const trySimplest = (search: Search, candidates: readonly Schedule[]): boolean =>
+  search.trySimplest(candidates, mostRuns(search.best) / 2)
