@@ -76,14 +76,10 @@ function* conclude(run: EngineRun, track: string, answer: CheckAnswer, judgement
 }
 
 function* refusal(run: EngineRun, { code, says, denial, appStatus }: Refused): Program<Judgement> {
-  const { underWay, installed } = run.memory.prefs
+  const { underWay } = run.memory.prefs
   // An engine that crashed in the middle of an update on this boot: its grant is open, and nothing else will be offered.
   if (appStatus === APP_STATUS.updateInProgress && underWay !== null) {
     return { ...(yield* judged(run, underWay)), why: GOES_ON }
-  }
-  // The server has it at an update that it knows nothing of: nothing would be offered until the grant's time is up.
-  if (appStatus === APP_STATUS.updateInProgress && installed === null) {
-    return { result: 'denied', why: appStatus, report: { event: DEFERRED, kept: false } }
   }
   if (denial !== undefined) return { result: 'denied', why: appStatus ?? says }
   return { result: 'invalid', why: says, report: { event: failedWith(code), kept: true } }
