@@ -39,11 +39,11 @@ export function otherKindsThen(search: Search): void {
 const neverMended = (operation: Operation): readonly Operation[] =>
   operation.do === 'power-cut' ? [{ do: operation.do, machine: operation.machine }] : []
 
-/** A release that fails keeps a machine at its update, as a second machine or a fault may have done. */
+/** A release that fails keeps a machine at its update, as a second machine or a fault may have done; and the other way round. */
 export function otherReleases(search: Search): void {
   const { best } = search
   const others = best.steps.flatMap((step, index) =>
-    failing(step).flatMap((other) => orOneLess(best.steps.with(index, other))),
+    [...failing(step), ...good(step)].flatMap((other) => orOneLess(best.steps.with(index, other))),
   )
   trySimplest(
     search,
@@ -51,6 +51,12 @@ export function otherReleases(search: Search): void {
       .flatMap((steps) => [steps, othersLater(steps)])
       .flatMap((steps) => onOwnAndSmallClusters({ ...best, steps })),
   )
+}
+
+function good(step: Step): readonly Step[] {
+  if (step.do !== 'publish') return []
+  const { behaviour, ...others } = step
+  return behaviour === undefined ? [] : [others]
 }
 
 const othersLater = (steps: readonly Step[]): readonly Step[] =>

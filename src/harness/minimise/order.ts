@@ -30,6 +30,7 @@ const MEASURES: readonly ((schedule: Schedule) => number)[] = [
   ({ topology }) => sum(topology.machines, ({ window, blackout }) => (window?.also || blackout ? 1 : 0)),
   ({ topology }) => sum(topology.machines, ({ window }) => (window ? parseGoDuration(window.length) : 0)),
   ({ startsAt }) => (startsAt === undefined ? 0 : rankIn(STARTS, startsAt)),
+  ({ steps }) => sum(steps, (step) => (step.do === 'publish' && step.behaviour !== undefined ? 1 : 0)),
   ({ topology }) => sum(topology.machines, oddities),
   ({ steps }) => sum(steps, ({ do: kind }) => placeOf(kind) + (kinds[kind].rare ? RARE : 0)),
   ({ steps }) => sum(steps, ({ when }) => awkwardness(when)),
