@@ -1,4 +1,3 @@
-import { type MachineSpec, majorityOf, membersOf } from '../machine/topology.ts'
 import { bootedWell } from './history/booted-well.ts'
 import { sharesId } from './fleet/registry-history.ts'
 import { held, type Invariant, undecided, violated } from './invariant.ts'
@@ -6,8 +5,7 @@ import { hasSlots } from './history/kinds.ts'
 import { clock } from './history/clock.ts'
 import { toleratedMs, settlingOf, UNSETTLED } from './history/settling.ts'
 import { traceOf } from './history/traces.ts'
-import type { View } from './history/view.ts'
-import { goneIn, stillOpen, waitOf, waitsOf } from './waits.ts'
+import { goneIn, needsLostStore, stillOpen, waitOf, waitsOf } from './waits.ts'
 
 /**
  * Judged at the end of settling. Where machines have slots, one that gets a release which does not boot must fall back: it is
@@ -43,11 +41,4 @@ export const machinesComeUp: Invariant = {
     const open = early ? stillOpen(waitsOf(view)) : undefined
     return open === undefined ? held(present.length) : undecided(open)
   },
-}
-
-/** A boot is good once the machine's member serves, or its fleet has joined. Neither can be where most members are gone for good. */
-function needsLostStore(view: View, { roles, fleet }: MachineSpec): boolean {
-  if (!roles.includes('etcd') && fleet === undefined) return false
-  const members = membersOf(view.topology)
-  return members.length > 0 && members.filter((id) => !goneIn(view).has(id)).length < majorityOf(members.length)
 }

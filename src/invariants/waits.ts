@@ -14,7 +14,7 @@ import { hasQuorum } from './history/quorum.ts'
 import { traceOf } from './history/traces.ts'
 import type { Wait } from './verdict.ts'
 import type { View } from './history/view.ts'
-import { behind, pendingRelease } from './locks/order.ts'
+import { awaitedRelease, behind } from './locks/order.ts'
 import { hoursWords, windowIn } from './locks/windows.ts'
 
 /** What one machine waits for. Machines that wait for the same are told together. */
@@ -62,11 +62,12 @@ function reasonOf(view: View, spec: MachineSpec): Reason | undefined {
 }
 
 /** It is down, or its boot has yet to prove itself. */
-function toComeUp(view: View, { id, roles }: MachineSpec): Reason {
+function toComeUp(view: View, spec: MachineSpec): Reason {
+  const { id } = spec
   const last = traceOf(view, id).findLast(({ kind }) => kind === 'boot.good')
   const since = last === undefined ? 'since the run began' : `after its last good boot at ${clock(last.at)}`
-  const needsStore = roles.includes('etcd') && isStoreLost(view)
-  if (needsStore) return { what: 'for a majority of the store, whose other members are gone', forGood: true }
+  if (needsLostStore(view, spec))
+    return { what: 'for a majority of the store, whose other members are gone', forGood: true }
   return { what: `to come up, ${since}`, forGood: false }
 }
 
@@ -82,7 +83,7 @@ function forItsWindow(view: View, spec: MachineSpec): Reason | undefined {
 }
 
 function forThoseBefore(view: View, spec: MachineSpec): Reason | undefined {
-  const next = pendingRelease(view, spec.id, view.endedAt)
+  const next = awaitedRelease(view, spec.id)
   const missing = next === undefined ? [] : behind(view, spec, next, view.endedAt)
   if (missing.length === 0) return undefined
   const forGood = missing.some((first) => goneIn(view).has(first))
@@ -151,3 +152,7 @@ function isStoreLost(view: View): boolean {
   const left = members.filter((member) => !goneIn(view).has(member))
   return left.length < majorityOf(members.length)
 }
+
+/** A boot is good once the machine's member serves, and its fleet has joined. Neither can be where most members are gone for good. */
+export const needsLostStore = (view: View, { roles, fleet }: MachineSpec): boolean =>
+  (roles.includes('etcd') || fleet !== undefined) && isStoreLost(view)

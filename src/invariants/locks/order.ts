@@ -18,6 +18,12 @@ export function pendingRelease(view: View, machine: MachineId, at: number): stri
   return last?.kind === 'update.installed' ? last.version : undefined
 }
 
+/** The same at the end, also while a newer release is written over it: the machine has waited with that one so far. */
+export function awaitedRelease(view: View, machine: MachineId): string | undefined {
+  const last = traceOf(view, machine).findLast(({ kind }) => kind === 'boot.slot' || kind === 'update.installed')
+  return last?.kind === 'update.installed' ? last.version : undefined
+}
+
 /** When the machine first ran that release, or a newer one, and was well; undefined: never. */
 function ranSince(view: View, machine: MachineId, version: string): number | undefined {
   const boots = bootsOf(view).get(machine) ?? []
@@ -44,7 +50,7 @@ function isHeard(view: View, machine: MachineId): boolean {
 
 /** Since when it is the machine's turn to boot what is installed there; undefined: others still come first. */
 export function turnSince(view: View, { id, after = [] }: MachineSpec): number | undefined {
-  const next = after.length === 0 ? undefined : pendingRelease(view, id, Infinity)
+  const next = after.length === 0 ? undefined : awaitedRelease(view, id)
   if (next === undefined) return 0
   const since = Math.max(...after.map((first) => knownSince(view, first, next)))
   return since === Infinity ? undefined : since
