@@ -17,6 +17,7 @@ import { startRows } from './start.ts'
 
 const rows: Row[] = []
 const simulated = [
+  memoryRows, // before V8 has learnt from other trials what to make old
   simRows,
   rolloutRows,
   placementRows,
@@ -24,7 +25,6 @@ const simulated = [
   fleetSearchRows,
   fleetIdleRows,
   growthRows,
-  memoryRows,
   judgeRows,
 ]
 for (const measure of [startRows, ...simulated, dockerRows]) {

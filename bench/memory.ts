@@ -38,6 +38,7 @@ function outlivesKb(): number {
 }
 
 export function* memoryRows(): Generator<Row> {
+  setFlagsFromString('--no-allocation-site-pretenuring') // as `seatrial hunt` does
   const run = hunt({
     world: simWorld,
     platform: reference,
@@ -55,7 +56,7 @@ export function* memoryRows(): Generator<Row> {
     yield row(`heap of a hunt after ${LATE.toLocaleString('en')} schedules`, late, 'MB')
     yield row(`the same, by that after ${EARLY.toLocaleString('en')}`, late / early, '×', { atMost: 1.2 })
     yield row('what outlives a trial', outlivesKb(), 'kB', { atMost: 100 })
-    return
+    return setFlagsFromString('--allocation-site-pretenuring')
   }
   throw new Error('the hunt ended early')
 }

@@ -1,5 +1,6 @@
 // `seatrial hunt`: draws schedules and runs them in the simulation, and shows each bug that they bring to light once.
 
+import { setFlagsFromString } from 'node:v8'
 import type { Command } from 'commander'
 import { BATCH } from '../../harness/draws.ts'
 import { invariants } from '../../invariants/index.ts'
@@ -57,6 +58,8 @@ export interface HuntCommandOptions extends ContainerFlags {
 export async function huntCommand(options: HuntCommandOptions, command?: Command): Promise<ExitCode> {
   if (options.compose) return (await import('./hunt-containers.ts')).huntContainersCommand(options, command)
   refuseWithoutCompose(options)
+  // V8 makes objects old at once where their like have lived long. Those of a trial all end with it, and would keep each other.
+  setFlagsFromString('--no-allocation-site-pretenuring')
   const { invariant, queue } = options
   if (options.join && queue === undefined)
     throw new UsageError('--join: expected --queue too, the address of a Redis server')
