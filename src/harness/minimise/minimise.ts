@@ -93,7 +93,7 @@ export function minimise(
   while (stages.some(getsFurther));
   if (!keepTopology && !search.spent) {
     smallStories(search, keepFiles)
-    const near = [otherReleases, otherKindsThen, otherSeeds]
+    const near = [otherReleases, otherKindsThen, otherSeeds].map((pass) => whereFew(pass, 2 * FEW_STEPS))
     const last = [...near, oneFault, whereFew(otherInstants), whereFew(otherSteps)].map((pass) => [pass])
     while ([...stages, ...last].some(getsFurther));
   }
@@ -103,9 +103,9 @@ export function minimise(
 type Pass = (search: Search) => unknown
 
 const whereFew =
-  (pass: Pass): Pass =>
+  (pass: Pass, most = FEW_STEPS): Pass =>
   (search) =>
-    search.best.steps.length <= FEW_STEPS && pass(search)
+    search.best.steps.length <= most && pass(search)
 
 /** What is read has its fields in the schema's order, whatever order the passes left. */
 const fieldsInOrder = (schedule: Schedule): Schedule => scheduleSchema.safeParse(schedule).data ?? schedule
