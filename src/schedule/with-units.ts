@@ -2,6 +2,7 @@
 
 import { instancesOf, templateOf } from '../actions/unit-pool.ts'
 import type { DrawnUnit } from '../actions/units-arbitrary.ts'
+import { firstFleetOf } from '../machine/topology.ts'
 import type { Schedule, Step } from './schedule.ts'
 
 /** Where no step names an instance of a template, it has these many. */
@@ -12,7 +13,7 @@ const INSTANCES = 2
  * machine runs units.
  */
 export function withUnits(schedule: Schedule, files: readonly DrawnUnit[]): Schedule | undefined {
-  const machine = schedule.topology.machines.find(({ fleet, spare }) => fleet !== undefined && spare !== true)?.id
+  const [machine] = firstFleetOf(schedule.topology)
   if (machine === undefined) return undefined
   const byName = new Map(files.map(({ name, text }) => [name, text]))
   const textOf = (unit: string): string | undefined => byName.get(unit) ?? byName.get(templateOf(unit) ?? unit)

@@ -41,8 +41,9 @@ function* readinessOfAll(placed: readonly Job[]): Program<Readiness> {
   if (read.kind !== 'ok') return 'away'
   const shown = new Map(read.value.states.map((state) => [`${state.unit} ${state.machine}`, state]))
   const said = together(placed.map((job) => readinessThere(job, shown.get(`${job.name} ${job.target}`))))
+  if (said !== 'back') return said
   const running = placed.filter(({ name, target }) => shown.get(`${name} ${target}`)?.sub === 'running')
-  return said === 'back' ? yield* readinessSinceClaims(running, read.value.kvs) : said
+  return yield* readinessSinceClaims(running, read.value.kvs)
 }
 
 /**

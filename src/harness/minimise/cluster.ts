@@ -178,7 +178,7 @@ export function plainMachines(search: Search): void {
   }
 }
 
-const withOne = (
+export const withOne = (
   machines: readonly MachineSpec[],
   id: string,
   change: (machine: MachineSpec) => MachineSpec,

@@ -5,6 +5,7 @@ import { hasUpdates, type MachineSpec } from '../../machine/topology.ts'
 import { notApplicable } from '../../schedule/kinds.ts'
 import { compareVersions } from '../../updates/version.ts'
 import type { Step } from '../../schedule/schedule.ts'
+import { withOne } from './cluster.ts'
 import type { Search } from './search.ts'
 
 /** The lowest versions that people publish, in the same order. */
@@ -48,8 +49,8 @@ export function configuredAlready(search: Search): void {
     if (step.do !== 'configure' || step.text !== undefined || !steps.includes(step)) continue
     const { channel, strategy, window } = step
     const settings = { ...(channel && { channel }), ...(strategy && { strategy }), ...(window && { window }) }
-    const machines = topology.machines.map((each) => (each.id === step.machine ? { ...each, ...settings } : each))
-    search.try({ ...search.best, topology: { machines }, steps: steps.filter((each) => each !== step) })
+    const configured = withOne(topology.machines, step.machine, (each) => ({ ...each, ...settings }))
+    search.try({ ...search.best, topology: configured, steps: steps.filter((each) => each !== step) })
   }
 }
 
