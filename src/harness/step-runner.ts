@@ -13,7 +13,6 @@ import type { Step } from '../schedule/schedule.ts'
 import { describeOperation } from '../schedule/words.ts'
 import { awaitEvent } from '../worlds/world.ts'
 import type { Storm } from './storm.ts'
-import { triggers } from './trigger.ts'
 
 /** What else there is to know of a step. */
 interface Circumstances {
@@ -44,7 +43,7 @@ function* due(storm: Storm, { when }: Step, after: Task<void> | undefined): Prog
   if ('at' in when) yield* sleep(when.at)
   else {
     let left = when.nth ?? 1
-    yield* awaitEvent((event) => triggers(event, when.on, when.machine) && --left === 0, when.on)
+    yield* awaitEvent(() => --left === 0, when.on, when.machine)
     storm.activated()
     yield* sleep(when.plusMs)
   }

@@ -9,7 +9,13 @@ function waiting() {
   const wait = awaitEvent(recorder)
   const answered: string[] = []
   const shown = new Map<string, number>()
-  const await_ = (name: string, until: (event: Event) => boolean, of?: Event['kind'], then = () => {}) => {
+  const await_ = (
+    name: string,
+    until: (event: Event) => boolean,
+    of?: Event['kind'],
+    then = () => {},
+    about?: string,
+  ) => {
     const reply = {
       open: true,
       answer: () => {
@@ -22,12 +28,13 @@ function waiting() {
       shown.set(name, (shown.get(name) ?? 0) + 1)
       return until(event)
     }
-    wait({ kind: 'await', until: counted, of }, reply)
+    wait({ kind: 'await', until: counted, of, about }, reply)
     return reply
   }
   const phase = (name: Phase) => source.record({ kind: 'phase', phase: name })
   const quiet = () => source.record({ kind: 'quiet' })
-  return { await: await_, phase, quiet, answered, shown }
+  const on = (machine: string) => source.record({ kind: 'machine.on', machine })
+  return { await: await_, on, phase, quiet, answered, shown }
 }
 
 const always = () => true
@@ -43,6 +50,17 @@ test('whoever waits for a kind of event is shown no other', () => {
   t.phase('heal')
   t.phase('heal')
   expect([t.answered.length, t.shown.get('heal')]).toEqual([1_000, 2_000])
+})
+
+test('whoever waits for one machine is shown the events of no other, and keeps their turn', () => {
+  const t = waiting()
+  for (const [name, about] of [['a', 'm1'], ['b'], ['c', 'm2'], ['d', 'm1']] as const)
+    t.await(name, always, 'machine.on', undefined, about)
+  t.on('m1')
+  expect(t.answered).toEqual(['a', 'b', 'd'])
+  expect(t.shown.get('c')).toBeUndefined()
+  t.on('m2')
+  expect(t.answered.at(-1)).toBe('c')
 })
 
 test('they are answered in the order in which they began to wait, for whatever kind', () => {

@@ -1,7 +1,7 @@
 // How both worlds answer the conductor's request to wait for an event. A schedule of ten thousand steps has as many waiters at
-// once, nearly all for one kind of event: so they are kept by kind, and are shown events of that kind alone.
+// once, nearly all for one kind of event on one machine: so they are kept by kind and machine, and are shown those events alone.
 
-import type { Event } from '../history/event.ts'
+import type { Event, MachineId } from '../history/event.ts'
 import type { Recorder } from '../history/recorder.ts'
 import type { Reply } from '../runtime/host.ts'
 import type { AwaitRequest } from './world.ts'
@@ -11,34 +11,48 @@ interface Waiter {
   readonly reply: Reply
   /** They are shown an event in the order in which they began to wait. */
   readonly order: number
+  readonly among: Set<Waiter>
 }
 
 /** Answers with the first event from now on that will do; forgets whoever waits no more. */
 export function awaitEvent(recorder: Recorder): (request: AwaitRequest, reply: Reply) => void {
-  /** Waiters by the kind of event that they wait for; undefined: any kind. */
-  const waiting = new Map<Event['kind'] | undefined, Set<Waiter>>()
+  const forAnything = new Set<Waiter>()
+  /** By kind of event, then by machine; undefined: any machine. */
+  const forKinds = new Map<Event['kind'], Map<MachineId | undefined, Set<Waiter>>>()
   let began = 0
-  const show = (event: Event, waiter: Waiter, among: Set<Waiter> | undefined): void => {
-    if (!among?.has(waiter) || (waiter.reply.open && !waiter.until(event))) return
-    among.delete(waiter)
-    waiter.reply.answer(event)
-  }
   recorder.listen((event) => {
-    const [ofKind, ofAny] = [waiting.get(event.kind), waiting.get(undefined)]
-    const [some, others] = [ofKind?.values(), ofAny?.values()]
-    const upTo = began // who begins to wait meanwhile is shown the next event, not this one
-    let [one, other] = [some?.next().value, others?.next().value]
-    while (one !== undefined || other !== undefined) {
-      const isOne = other === undefined || (one !== undefined && one.order < other.order)
-      const next = (isOne ? one : other) as Waiter
-      if (next.order >= upTo) return
-      show(event, next, isOne ? ofKind : ofAny)
-      if (isOne) one = some?.next().value
-      else other = others?.next().value
+    // a copy: who begins to wait meanwhile is shown the next event, not this one
+    const waiters = [...forAnything]
+    const byMachine = forKinds.get(event.kind)
+    if (byMachine !== undefined) {
+      for (const machine of new Set([undefined, whoseIs(event)]))
+        for (const waiter of byMachine.get(machine) ?? []) waiters.push(waiter)
+      waiters.sort(inOrder)
     }
+    for (const waiter of waiters) show(event, waiter)
   })
-  return ({ until, of }, reply) => {
-    const others = waiting.get(of) ?? new Set()
-    waiting.set(of, others.add({ until, reply, order: began++ }))
+  return ({ until, of, about }, reply) => {
+    let among = forAnything
+    if (of !== undefined) {
+      const byMachine = forKinds.get(of) ?? new Map<MachineId | undefined, Set<Waiter>>()
+      among = byMachine.get(about) ?? new Set()
+      forKinds.set(of, byMachine.set(about, among))
+    }
+    among.add({ until, reply, order: began++, among })
   }
+}
+
+const inOrder = (one: Waiter, other: Waiter): number => one.order - other.order
+
+function show(event: Event, waiter: Waiter): void {
+  if (!waiter.among.has(waiter) || (waiter.reply.open && !waiter.until(event))) return
+  waiter.among.delete(waiter)
+  waiter.reply.answer(event)
+}
+
+/** The machine that an event is about, if it is about one. */
+function whoseIs(event: Event): MachineId | undefined {
+  if (event.kind === 'lock.granted') return event.holder
+  if (event.kind === 'lock.attempt') return event.by
+  return 'machine' in event ? event.machine : undefined
 }

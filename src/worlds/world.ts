@@ -119,6 +119,8 @@ export interface AwaitRequest {
   readonly until: (event: Event) => boolean
   /** Only events of this kind are considered. */
   readonly of?: Event['kind'] | undefined
+  /** And of those, only the ones about this machine. */
+  readonly about?: MachineId | undefined
 }
 
 type WorldCall<Answer> = Call<Answer>
@@ -230,9 +232,10 @@ export const loseAnswers = (machine: MachineId, how: LostAnswers | undefined): W
 /**
  * Waits for the first event from now on for which the predicate is true. It is shown every event, in order.
  * @param of if given, only events of this kind are considered: that is cheaper where many wait
+ * @param about if given, only those of them that are about this machine
  */
-export const awaitEvent = (until: (event: Event) => boolean, of?: Event['kind']): WorldCall<Event> =>
-  call({ kind: 'await', until, of })
+export const awaitEvent = (until: (event: Event) => boolean, of?: Event['kind'], about?: MachineId): WorldCall<Event> =>
+  call({ kind: 'await', until, of, about })
 
 /** Everything a world needs to run one trial. */
 export interface Trial extends Setting {
