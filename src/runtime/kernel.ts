@@ -255,7 +255,6 @@ export class Kernel {
 
   #spawn(parent: Task<unknown>, name: string, program: Program<unknown>): Task<unknown> {
     const child = new Task<unknown>(name, parent.host, parent, program)
-    parent.children.add(child)
     this.wake(child, 0, undefined)
     return child
   }
@@ -266,7 +265,6 @@ export class Kernel {
     const names = Object.keys(programs)
     for (const name of names) {
       const racer = new Task<unknown>(name, task.host, task, programs[name] as Program<unknown>)
-      task.children.add(racer)
       racers.push(racer)
       racer.onEnd.push((ending) => {
         if (ending.kind === 'dropped' || task.epoch !== epoch) return
@@ -284,8 +282,8 @@ export class Kernel {
   #end(task: Task<unknown>, ending: Ending<unknown>): void {
     if (task.ending !== undefined) return
     task.ending = ending
-    task.parent?.children.delete(task)
-    for (const child of task.children) this.#end(child, DROPPED)
+    task.parent?.children?.delete(task)
+    if (task.children) for (const child of task.children) this.#end(child, DROPPED)
     const heard = task.parent !== undefined && task.onEnd.length > 0 // somebody joins it, or races it
     if (ending.kind === 'threw' && !heard) task.host.crashed(task.name, ending.error)
     for (const listener of task.onEnd) listener(ending)

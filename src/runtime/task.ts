@@ -9,7 +9,8 @@ export class Task<T> {
   readonly host: Host
   readonly parent: Task<unknown> | undefined
   readonly program: Program<T>
-  readonly children = new Set<Task<unknown>>()
+  /** Undefined: it never had any, as most tasks do not. */
+  children: Set<Task<unknown>> | undefined
   ending: Ending<T> | undefined
   /** Called once, when the task ends: by the parent's `join` or `first-of`, or by whoever started a root. */
   readonly onEnd: ((ending: Ending<unknown>) => void)[] = []
@@ -27,5 +28,6 @@ export class Task<T> {
     this.host = host
     this.parent = parent
     this.program = program
+    if (parent) (parent.children ??= new Set()).add(this)
   }
 }
