@@ -1,10 +1,11 @@
 import { decide } from '../../fleet/placement/decide.ts'
+import type { Snapshot } from '../../fleet/snapshot.ts'
 import { nameInfo } from '../../fleet/unit-file/names.ts'
 import { held, type Invariant, violated } from '../invariant.ts'
 import { clock } from '../history/clock.ts'
 import { needsLock, underWay } from '../locks/overlap.ts'
 import { memoised } from '../history/memo.ts'
-import { registryAsOf, registryOf } from './registry-history.ts'
+import { fleetIdOf, registryAsOf, registryDuring, registryOf } from './registry-history.ts'
 import { type Serving, servingOf } from './serving.ts'
 import { Spans } from '../history/spans.ts'
 import { countWhere, Timeline } from '../history/timeline.ts'
@@ -81,15 +82,18 @@ function adviceFor(together: readonly Outage[]): string {
 }
 
 /**
- * Whether no machine can take the unit at that moment, or none could when the reboot ended: then requirements keep it from
- * running, not the reboot.
+ * Whether no machine can take the unit at that moment, or none could when the rebooted one, being back, last looked: then
+ * requirements keep it from running, not the reboot. Between that look and the good boot lie two calls.
  */
 function isUnplaceable(view: View, { unit, reboot }: Outage, at: number): boolean {
-  const waits = (moment: number): boolean => {
-    const snapshot = registryAsOf(view, moment)
-    return snapshot !== undefined && decide(snapshot).waiting.includes(unit)
-  }
-  return waits(at) || (reboot.ended !== undefined && reboot.ended.at <= at && waits(reboot.ended.at))
+  const waits = (snapshot: Snapshot | undefined): boolean =>
+    snapshot !== undefined && decide(snapshot).waiting.includes(unit)
+  if (waits(registryAsOf(view, at))) return true
+  const endedAt = reboot.ended?.at ?? Infinity
+  if (endedAt > at) return false
+  const id = fleetIdOf(view, reboot.machine) ?? reboot.machine
+  const seen = registryDuring(view, Math.max(reboot.started.at, endedAt - 2 * view.tuning.callTimeoutMs), endedAt)
+  return waits(seen.at(-1)) || seen.some((snapshot) => snapshot.machines.has(id) && waits(snapshot))
 }
 
 /** Whether the other reboot counts: it has ended, or is under way and no operator has freed its slot. */
