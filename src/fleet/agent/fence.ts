@@ -83,16 +83,30 @@ export function* tellFence(parts: FleetParts, memory: AgentMemory, rules: FenceR
   const units = manager.units()
   const running = new Set(units.filter(mayRun).map(({ name }) => name))
   for (const name of memory.fenced) if (!running.has(name)) memory.fenced.delete(name)
+  const guarded = guardedUnits(memory, units)
+  const exempt = units.map(({ name }) => name).filter((name) => !guarded.has(name))
+  if (exempt.join(' ') !== memory.toldExempt) yield* removeDeadline(parts, memory, exempt)
   if (memory.lease === undefined && memory.fenced.size === 0) return
   const withSession = memory.fenced.size === 0
-  const guarded = guardedUnits(memory, units)
   const names = [...guarded].sort().join(' ')
   if (memory.toldDeadline?.withSession === withSession && memory.toldDeadline.units === names) return
   memory.toldDeadline = { units: names, withSession }
   yield* manager.allow(guarded, withSession ? fenceOf(parts, rules) : NEVER)
 }
 
+/**
+ * A global unit may have a deadline: from when it was another unit, or from before a new agent had read what it is. That would
+ * move no more, and the unit would be killed.
+ */
+function* removeDeadline({ manager }: FleetParts, memory: AgentMemory, units: readonly UnitName[]): Program<void> {
+  memory.toldExempt = units.join(' ')
+  if (units.length === 0) return
+  memory.toldDeadline = undefined // the call below stops the other units' deadline from moving: it must be set again
+  yield* manager.allow(new Set(units), ALWAYS)
+}
+
 const NEVER = (): number => -Infinity
+const ALWAYS = (): number => Infinity
 
 /** All units that are not known to be global. One whose job is gone could be either, and is included. */
 function guardedUnits(memory: AgentMemory, units: readonly ManagedUnit[]): ReadonlySet<UnitName> {

@@ -34,6 +34,8 @@ export interface AgentMemory {
   readonly fenced: Set<UnitName>
   /** What `tellFence` told the manager last: the units with a deadline, and whether it is the session's or has passed. */
   toldDeadline: { readonly units: string; readonly withSession: boolean } | undefined
+  /** And the units without one. */
+  toldExempt: string
   /** Files were put there or went since the last reload. An agent that has just begun cannot tell. */
   filesChanged: boolean
   /** The last pass left something undone: the next one follows after `agentIntervalMs`, even if nothing changes. */
@@ -54,6 +56,7 @@ export const freshMemory = (): AgentMemory => ({
   files: new Map(),
   fenced: new Set(),
   toldDeadline: undefined,
+  toldExempt: '',
   filesChanged: true,
   retryNeeded: false,
   attempts: new Attempts(),

@@ -60,13 +60,6 @@ function* performUnitTask(
 
 const keyOf = (task: UnitTask): string => `${task.kind} ${task.name}`
 
-/** Removes the deadline of a unit that has become global: the fence may have covered it before, and would kill it. */
-function* removeDeadline({ manager }: FleetParts, memory: AgentMemory, name: UnitName): Program<void> {
-  if (memory.toldDeadline === undefined) return
-  memory.toldDeadline = undefined // the call below stops the other units' deadline from moving: `tellFence` must set it again
-  yield* manager.allow(new Set([name]), () => Infinity)
-}
-
 /** Carries out a task. Undefined: it was not possible yet, or is under way. */
 type Operation<Kind extends UnitTask['kind']> = (
   parts: FleetParts,
@@ -121,7 +114,6 @@ const OPERATIONS: { readonly [Kind in UnitTask['kind']]: Operation<Kind> } = {
       if (notYet !== NO_CLAIM || !memory.busy.has(name)) memory.retryNeeded = true
       return undefined
     }
-    if (wanted.unit.requirements.global) yield* removeDeadline(parts, memory, name)
     yield* tellFence(parts, memory, rules)
     const outcome = yield* manager.start(name)
     if (rules.failureOf(outcome) === undefined) memory.asked.set(name, 'start')
