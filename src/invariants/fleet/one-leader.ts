@@ -1,3 +1,5 @@
+import { jobKey } from '../../fleet/registry/keys.ts'
+import { countWhere } from '../history/timeline.ts'
 import { each, type Invariant, violated } from '../invariant.ts'
 import { eventsOf } from '../history/kinds.ts'
 import { toldBy } from '../history/told-by.ts'
@@ -25,12 +27,28 @@ export const oneLeader: Invariant = {
       const [did, led] = [DID[kind], leader === undefined ? 'nobody' : `that of ${leader}`]
       return { says: `The engine of ${engine} ${did} ${unit} at ${clock(at)}, while ${led} led.`, at, events: [id] }
     })
-    const unled = verdict.kind === 'holds' ? writtenUnled(view) : undefined
-    return unled ? violated(unled) : verdict
+    const wrong = verdict.kind === 'holds' ? (writtenUnled(view) ?? notWritten(view)) : undefined
+    return wrong ? violated(wrong) : verdict
   },
 }
 
 const DID = { 'unit.placed': 'placed', 'unit.displaced': 'displaced' } as const
+
+/** An engine that takes a refused write for done goes on from a placement that the store does not have. */
+function notWritten(view: View): Violation | undefined {
+  for (const { unit, machine, revision, at, id } of eventsOf(view, 'unit.placed')) {
+    const first = countWhere(view.writes, (write) => write.revision < revision)
+    if (first === view.writes.length) continue // in containers the history may end before the write is seen
+    const made = view.writes.slice(
+      first,
+      countWhere(view.writes, (write) => write.revision <= revision),
+    )
+    if (made.some(({ key }) => key === jobKey(unit, 'target'))) continue
+    const says = `An engine said at ${clock(at)} that it had placed ${unit} on ${machine}, and the store has no such write at revision ${revision}.`
+    return { says, at, events: [id] }
+  }
+  return undefined
+}
 
 /** If a unit's target changes without a submission, an engine wrote it: so one must lead. */
 function writtenUnled(view: View): Violation | undefined {

@@ -129,6 +129,12 @@ describe('a real history of units', () => {
         ),
     ],
     [
+      'one-leader',
+      'a placement that the store has not made at that revision',
+      /^An engine said at .* that it had placed .* on m\d, and the store has no such write at revision \d+\.$/,
+      (all) => all.map((event) => (event.kind === 'unit.placed' ? { ...event, revision: event.revision - 1 } : event)),
+    ],
+    [
       'replicas-available',
       'a replica that does not come back in time',
       /^Reboots had taken down 2 instances of my-app@\.service at once: .*, limit 1\.$/,
