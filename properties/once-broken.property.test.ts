@@ -71,6 +71,21 @@ const found: Readonly<Record<string, Found>> = {
       { when: { at: 1_000 }, do: 'start-unit', machine: 'm1', unit: 'b.service', file: `${PLAIN}Nice=5\n` },
     ],
   },
+  'a unit was never started, since the one that it waited for was stopped while it started': {
+    topology: cluster({ both: 3 }),
+    seeds: 5,
+    steps: [
+      { when: { at: 0 }, do: 'start-unit', machine: 'm1', unit: 'a.service', file: WITH_B },
+      {
+        when: { at: 0 },
+        do: 'start-unit',
+        machine: 'm1',
+        unit: 'b.service',
+        file: `${PLAIN}ExecStartPre=/bin/sleep 1\n`,
+      },
+      { when: { at: 500 }, do: 'stop-unit', machine: 'm1', unit: 'b.service' },
+    ],
+  },
   'a machine that comes last waited for one that had the release, and could not say so any more': {
     topology: {
       machines: UPDATING.machines.map((machine) =>

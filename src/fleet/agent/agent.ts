@@ -14,7 +14,7 @@ import type { Current } from './current.ts'
 import { keepFence, tellFence } from './fence.ts'
 import { hashHere, noteFiles } from './files.ts'
 import { type AgentMemory, freshMemory } from './memory.ts'
-import { perform } from './perform.ts'
+import { noteCalledOff, perform } from './perform.ts'
 import { publishStates } from './publisher.ts'
 import { AGENT_RULES, type AgentRules } from './rules.ts'
 import { tasksFor } from './tasks.ts'
@@ -49,6 +49,7 @@ function* pass(parts: FleetParts, memory: AgentMemory, rules: AgentRules): Progr
   memory.attempts.prune(yield* now())
   const { snapshot } = cache
   noteFiles(memory, manager.units(), snapshot)
+  yield* noteCalledOff(parts, memory)
   yield* tellFence(parts, memory, rules)
   const desired = rules.wanted(snapshot, config.machine, session.lease)
   if (desired === undefined || snapshot === undefined) return

@@ -58,7 +58,19 @@ function* performUnitTask(
   yield* taskFailed(parts, task.name, task.kind, failure)
 }
 
-const keyOf = (task: UnitTask): string => `${task.kind} ${task.name}`
+/**
+ * A start that systemd has called off is asked for again: nobody else would, and whoever waits for the unit would wait for ever.
+ * Not at once, since two units may call each other's starts off.
+ */
+export function* noteCalledOff({ manager, config }: FleetParts, memory: AgentMemory): Program<void> {
+  for (const { name, calledOff } of manager.units()) {
+    if (!calledOff || memory.asked.get(name) !== 'start') continue
+    memory.asked.delete(name)
+    memory.attempts.failed(keyOf({ kind: 'start', name }), (yield* now()) + config.tuning.agentIntervalMs)
+  }
+}
+
+const keyOf = (task: Pick<UnitTask, 'kind' | 'name'>): string => `${task.kind} ${task.name}`
 
 /** Carries out a task. Undefined: it was not possible yet, or is under way. */
 type Operation<Kind extends UnitTask['kind']> = (

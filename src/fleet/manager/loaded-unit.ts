@@ -15,6 +15,8 @@ import type { RunContext, UnitRun } from './run/unit-run.ts'
 
 type Around = Omit<RunContext<never>, 'name' | 'definition'>
 
+const CALLED_OFF = { calledOff: true } as const
+
 export class LoadedUnit {
   readonly name: UnitName
   readonly run: UnitRun
@@ -24,6 +26,7 @@ export class LoadedUnit {
   readonly #around: Around
   /** The file that was there when it was last started. */
   #startedFrom: ReadFile | undefined
+  #isCalledOff = false
   /** Undefined until systemd has read the file. */
   #read: Definition | Unusable | undefined
   #readFrom: ReadFile | undefined
@@ -57,10 +60,18 @@ export class LoadedUnit {
   }
 
   *start(): Program<void> {
+    yield* this.setCalledOff(false)
     const isFirst = this.#startedFrom !== this.file
     this.#startedFrom = this.file
     if (areMet(this.#definition?.conditions ?? [], this.#around.files)) yield* this.run.start()
     else if (isFirst) yield* this.#around.changed()
+  }
+
+  /** Whether a start that had not begun was dropped, and none was asked for since. */
+  *setCalledOff(isSo: boolean): Program<void> {
+    if (isSo === this.#isCalledOff) return
+    this.#isCalledOff = isSo
+    yield* this.#around.changed()
   }
 
   /** Its start is over, though nothing of it ran. */
@@ -75,7 +86,7 @@ export class LoadedUnit {
     const { options, hash } = this.file
     const state = { load: this.#load(), active, sub }
     const started = this.#startedFrom === this.file && !(starting && active === 'inactive')
-    const shown = { name: this.name, hash, options, state, alive, started }
+    const shown = { name: this.name, hash, options, state, alive, started, ...(this.#isCalledOff && CALLED_OFF) }
     return answers === undefined ? shown : { ...shown, answers }
   }
 

@@ -28,6 +28,8 @@ export interface ManagedUnit {
   readonly alive: boolean
   /** The unit was started since this file was written: if it is inactive now, it has run and ended. */
   readonly started: boolean
+  /** Its last start never began: it waited for another unit, and was stopped with that. Absent: it is not so. */
+  readonly calledOff?: true
   /** Whether it answers requests; undefined: it serves none, or that is not known. */
   readonly answers?: Answers | undefined
 }

@@ -92,12 +92,15 @@ export class Jobs {
 
   /** New jobs take the place of old ones. */
   *#take(plan: Plan): Program<void> {
+    const calledOff = new Map<LoadedUnit, boolean>()
     for (const [name, kind] of plan) {
       const unit = this.#unit(name)
       const old = this.#jobs.get(name)
       if (old?.kind === 'stop' && old.unit !== unit) yield* old.unit.run.stop() // it is on its way out, and stays there
       if (unit) this.#jobs.set(name, { kind, unit, began: false })
+      if (unit && (kind === 'start' || (old?.kind === 'start' && !old.began))) calledOff.set(unit, kind !== 'start')
     }
+    for (const [unit, isSo] of calledOff) yield* unit.setCalledOff(isSo) // only now: jobs may begin with any change
     yield* this.look()
   }
 
