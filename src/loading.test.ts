@@ -23,11 +23,13 @@ const LISTING = `data:text/javascript,${encodeURIComponent(`
   process.on('exit', () => console.error('\\n' + JSON.stringify([...loaded].sort())))
 `)}`
 
-function loadedBy(...args: readonly string[]): readonly string[] {
+function listedBy(listing: string, args: readonly string[]): readonly string[] {
   const env = { ...process.env, NODE_OPTIONS: '' }
-  const { stderr } = spawnSync(process.execPath, ['--import', LISTING, ...args], { encoding: 'utf8', env })
+  const { stderr } = spawnSync(process.execPath, ['--import', listing, ...args], { encoding: 'utf8', env })
   return JSON.parse(stderr.trimEnd().split('\n').at(-1) ?? '') as readonly string[]
 }
+
+const loadedBy = (...args: readonly string[]): readonly string[] => listedBy(LISTING, args)
 
 const LIGHT = ['/src/cli', 'commander', 'picocolors', 'yocto-spinner', 'yoctocolors']
 
@@ -44,6 +46,14 @@ test.each([
 ])('locksmithctl %s has no schedules, no simulation and no reports: a command loads no other', (typed, loads) => {
   const loaded = loadedBy(path('cli/main.ts'), 'locksmithctl', ...typed.split(' '))
   expect(loaded.filter((name) => !LIGHT.includes(name))).toEqual(loads)
+})
+
+test.each(['locksmithctl status', 'fleetctl list-units'])('%s does not load the client behind fetch', (typed) => {
+  const says = `process.on('exit', () => console.error('\\n' + JSON.stringify(process.moduleLoadList)))`
+  const args = [path('cli/main.ts'), ...typed.split(' '), '--endpoint', 'http://127.0.0.1:1']
+  const loaded = listedBy(`data:text/javascript,${encodeURIComponent(says)}`, args)
+  expect(loaded).toContain('NativeModule http')
+  expect(loaded.filter((name) => name.includes('undici'))).toEqual([])
 })
 
 test('the package loads what a simulation needs: neither clients of Docker and etcd nor what makes reports', () => {

@@ -1,11 +1,11 @@
 // fleetctl's way to a fleet's API: real HTTP, over TCP or a unix socket, as a port of the live runner.
 
-import { request } from 'node:http'
 import type { ApiClient } from '../../fleet/api/client.ts'
 import type { ApiReply, ApiRequest } from '../../fleet/api/message.ts'
 import type { Port } from '../../runtime/host.ts'
 import { Call, fail, ok, type Outcome, unknown } from '../../runtime/operation.ts'
 import type { Json } from '../../runtime/wire.ts'
+import { request } from '../../worlds/docker/http/request.ts'
 import { UsageError } from '../exit.ts'
 
 export const API_PORT = 'fleet-api'

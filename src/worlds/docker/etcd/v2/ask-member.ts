@@ -1,10 +1,11 @@
 // One request to the v2 API of one member, and what its answer means. Facts: etcd 3.5, server/etcdserver/api/v2http and
 // v2error.
 
-import { request as http, type ClientRequest, type IncomingMessage, type RequestOptions } from 'node:http'
+import type { ClientRequest, IncomingMessage, RequestOptions } from 'node:http'
 import { request as https } from 'node:https'
 import { fail, type Outcome, unknown } from '../../../../runtime/operation.ts'
 import { FAILURES } from '../../../../store/contract.ts'
+import { request as http } from '../../http/request.ts'
 import type { EtcdAccess } from '../access.ts'
 import { SILENT } from '../outcome.ts'
 
