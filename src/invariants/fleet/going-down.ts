@@ -2,14 +2,13 @@
 
 import type { EventOf } from '../../history/event.ts'
 import { byFleetId, offOf, timelinesOf } from './by-subject.ts'
+import { leavingMs } from '../history/leaving.ts'
 import type { View } from '../history/view.ts'
 
 /** It has begun a reboot, or is off within the time that leaving takes. */
 export function goesDown(view: View, { machine, at }: Pick<EventOf<'unit.state'>, 'machine' | 'at'>): boolean {
-  const { fleet, callTimeoutMs } = view.tuning
-  const until = at + (fleet?.drainMs ?? 0) + (fleet?.fenceMs ?? 0) + callTimeoutMs
   const booted = bootsOf(view, machine).lastUntil(at)?.at ?? 0
-  return offOf(view, machine).hasBetween(at, until) || rebootsOf(view, machine).hasBetween(booted, at)
+  return offOf(view, machine).hasBetween(at, at + leavingMs(view)) || rebootsOf(view, machine).hasBetween(booted, at)
 }
 
 const bootsOf = timelinesOf('boot.started', byFleetId)

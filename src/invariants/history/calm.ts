@@ -4,6 +4,7 @@
 
 import type { EventOf } from '../../history/event.ts'
 import { eventsAmong, eventsOf } from './kinds.ts'
+import { leavingMs } from './leaving.ts'
 import { memoised } from './memo.ts'
 import { Spans } from './spans.ts'
 import type { View } from './view.ts'
@@ -53,14 +54,12 @@ const disturbances = memoised((view): Spans<Disturbance> => {
   for (const { id, spare } of view.topology.machines) if (spare !== true) set({ what: id, begins: true }, 0)
   // the last look of a witness is when a fault is over
   const faults = new Map(eventsOf(view, 'step.witnessed').map(({ step, id }) => [step, id]))
-  const { callTimeoutMs, fleet } = view.tuning
+  const { callTimeoutMs } = view.tuning
   for (const { at, ofMs } of eventsOf(view, 'machine.starved')) {
     all.push({ from: at - ofMs - callTimeoutMs, until: at + callTimeoutMs })
   }
-  // a machine that is shut down says nothing of it until it is off
-  const leavingMs = (fleet?.drainMs ?? 0) + (fleet?.fenceMs ?? 0) + 2 * callTimeoutMs
   for (const { at, why } of eventsOf(view, 'machine.off')) {
-    if (why === 'shutdown') all.push({ from: at - leavingMs, until: at })
+    if (why === 'shutdown') all.push({ from: at - leavingMs(view), until: at })
   }
   for (const event of eventsAmong(view, ...TELLING)) {
     const turn = turnOf(event, faults)
