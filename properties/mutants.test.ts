@@ -1,4 +1,5 @@
 import { expect, test } from '@jest/globals'
+import { mutantsByHand } from '../scripts/mutants/by-hand.ts'
 import { mutantsOf } from '../scripts/mutants/mutate.ts'
 
 /** The text with each mistake in it, by what kind of mistake that is. */
@@ -41,4 +42,22 @@ test('what would be right all the same is no mistake: an instant more or less, a
   expect(mistakesIn("function* a() { yield* record({ kind: 'lock.busy' })\n  yield* wait() }")).toEqual([
     ['step left out', "function* a() { yield* record({ kind: 'lock.busy' })\n  ; }"],
   ])
+})
+
+const CODE = 'read()\nif (isNew) write()\nread()\n'
+const byHand = (fields: object) =>
+  mutantsByHand(JSON.stringify([{ name: 'always', file: 'a.ts', new: '', ...fields }]), '/project', () => CODE)
+
+test('a mistake that is written down is put where its text stands', () => {
+  expect(byHand({ old: 'if (isNew) ', harm: 'it writes twice' })).toEqual([
+    { file: '/project/a.ts', line: 2, mistake: 'always', start: 7, end: 18, text: '' },
+  ])
+})
+
+test.each([
+  [{ old: 'read()' }, 'always: its "old" stands 2 times in a.ts, expected once'],
+  [{ old: 'wait()' }, 'always: its "old" stands 0 times in a.ts, expected once'],
+  [{}, '[0].old'],
+])('one that does not fit the code is refused: %j', (fields, says) => {
+  expect(() => byHand(fields)).toThrow(says)
 })

@@ -5,6 +5,7 @@
 //   npm run mutants -- --count 200 --seed 7 --only src/locksmith
 //   npm run mutants -- --mistake 'guard|step|outcome'      only what is called so
 //   npm run mutants -- --again            those that survived the last time
+//   npm run mutants -- --from mine.json   those that are written there
 import { spawn } from 'node:child_process'
 import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { availableParallelism, tmpdir } from 'node:os'
@@ -12,6 +13,7 @@ import { join, relative, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { parseArgs } from 'node:util'
 import { RandomStream } from '../src/runtime/random.ts'
+import { mutantsByHand } from './mutants/by-hand.ts'
 import type { Difference } from './mutants/compare.ts'
 import { type Mutant, mutantsOf } from './mutants/mutate.ts'
 import { reachedBy } from './mutants/reached.ts'
@@ -24,6 +26,7 @@ const { values } = parseArgs({
     only: { type: 'string', default: 'src/{locksmith,updates,fleet,machine,store}' },
     mistake: { type: 'string', default: '' },
     again: { type: 'boolean', default: false },
+    from: { type: 'string' },
     runs: { type: 'string', default: '4000' },
     seconds: { type: 'string', default: '60' },
     cores: { type: 'string', default: String(availableParallelism()) },
@@ -45,8 +48,10 @@ export interface Tried extends Mutant {
   readonly difference?: Difference | undefined
 }
 
+const stopped = new AbortController()
+
 /** Started in a process of its own, with the mistake in the code; undefined: as the code is. */
-function started(mutant: Mutant | undefined, script: string, args: readonly string[]) {
+async function started(mutant: Mutant | undefined, script: string, args: readonly string[]) {
   const hook = mutant ? ['--import', pathToFileURL(join(root, 'scripts/mutants/hook.ts')).href] : []
   const env = { ...process.env, ...(mutant && { SEATRIAL_MUTANT: JSON.stringify(mutant) }) }
   const child = spawn(process.execPath, [...hook, join(root, script), ...args], {
@@ -55,7 +60,12 @@ function started(mutant: Mutant | undefined, script: string, args: readonly stri
   })
   let said = ''
   child.stdout.on('data', (text) => (said += String(text)))
-  return new Promise<{ code: number | null; said: string }>((done) => child.on('close', (code) => done({ code, said })))
+  const stop = (): void => void child.kill('SIGTERM')
+  if (stopped.signal.aborted) stop()
+  stopped.signal.addEventListener('abort', stop)
+  const code = await new Promise<number | null>((done) => child.on('close', done))
+  stopped.signal.removeEventListener('abort', stop)
+  return { code, said }
 }
 
 async function hunted(mutant: Mutant, out: string): Promise<Tried> {
@@ -138,7 +148,18 @@ const written = (): string =>
     2,
   )
 
-const chosen = values.again ? survivors() : await draw()
+function byHand(file: string): readonly Mutant[] {
+  const read = (path: string): string => readFileSync(path, 'utf8')
+  try {
+    return mutantsByHand(read(file), root, read)
+  } catch (error) {
+    console.error(`${file}: ${error instanceof Error ? error.message : String(error)}`)
+    process.exit(2)
+  }
+}
+
+const chosen = values.again ? survivors() : values.from === undefined ? await draw() : byHand(values.from)
+for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => stopped.abort())
 mkdirSync(join(root, 'reports'), { recursive: true })
 const folder = mkdtempSync(join(tmpdir(), 'seatrial-mutants-'))
 const tried: Tried[] = []
@@ -146,6 +167,7 @@ const waiting = chosen.entries()
 async function work(): Promise<void> {
   for (const [index, mutant] of waiting) {
     const ended = await hunted(mutant, join(folder, String(index)))
+    if (stopped.signal.aborted) return
     tried.push(ended)
     writeFileSync(report, written())
     const where = `${relative(root, mutant.file)}:${mutant.line}`
@@ -163,3 +185,4 @@ const of = (fate: Fate): number => tried.filter((each) => each.fate === fate).le
 console.log(
   `${of('found')} found, ${of('survived')} survived, ${of('stillborn')} never began; reports/mutants.json has them`,
 )
+if (stopped.signal.aborted) process.exitCode = 130
