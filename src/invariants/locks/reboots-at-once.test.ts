@@ -1,5 +1,6 @@
 import { expect, test } from '@jest/globals'
 import { violatedBy } from '../../harness/judge.ts'
+import { about } from '../updates/update-story-fixture.ts'
 import { LockStory } from './lock-story-fixture.ts'
 
 const asked = (story: LockStory) => {
@@ -11,4 +12,26 @@ const rebooted = () => new LockStory(2).acquire('m0').begin('m0').off('m0').back
 test('a machine is to begin at once, but not while it is still at giving back the slot of its last reboot', () => {
   expect(asked(rebooted().release('m0'))).toContain('reboots-at-once')
   expect(asked(rebooted())).not.toContain('reboots-at-once')
+})
+
+/** m0 is asked at once, and its window opens a minute after the run began. */
+function waiting(length = '1h'): LockStory {
+  const story = new LockStory(2)
+  const machines = story.setting.topology.machines.map((spec) => ({ ...spec, window: { start: '0:01', length } }))
+  story.setting = { ...story.setting, topology: { machines }, startsAt: '2026-01-05T00:00:00Z' }
+  story.tell('m0', { kind: 'reboot.asked', machine: 'm0' })
+  return story
+}
+const verdictOn = (story: LockStory) => about(story.wait(60_000).setMax(2).judged(), 'reboots-at-once')
+
+test('with a window the time counts from when that opens', () => {
+  expect(verdictOn(waiting().wait(60_000).acquire('m0').begin('m0'))).toEqual({ kind: 'holds', judged: 1 })
+  expect(verdictOn(waiting().wait(90_000).acquire('m0').begin('m0')).kind).toBe('violated')
+})
+
+test('a window that closes before an attempt is over asks for nothing, nor one by a clock that was set', () => {
+  expect(verdictOn(waiting('1s').wait(90_000)).kind).toBe('holds')
+  const set = waiting()
+  for (const skewMs of [-30_000, 0]) set.wait(1_000).say('world', { kind: 'machine.clock', machine: 'm0', skewMs })
+  expect(verdictOn(set.wait(90_000)).kind).toBe('holds')
 })

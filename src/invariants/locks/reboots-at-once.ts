@@ -12,6 +12,7 @@ import type { View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
 import { needWords, type RebootNeed } from '../waits.ts'
 import { semaphoresDuring } from './semaphores.ts'
+import { opensAt } from './windows.ts'
 
 /**
  * `reboots-happen` looks at the end alone. Source: coreos/bugs #697 (an update was
@@ -19,16 +20,17 @@ import { semaphoresDuring } from './semaphores.ts'
  */
 export const rebootsAtOnce: Invariant = {
   id: 'reboots-at-once',
-  promise: 'Undisturbed, a machine that needs a reboot begins it at once, where the lock is free and it has no window.',
+  promise: 'Undisturbed, a machine that needs a reboot begins it at once, where the lock is free and its window open.',
   nature: 'safety',
   cases: 'need',
   judge(view) {
     const withinMs = patienceMs(view)
-    return each(needsOf(view, withinMs), ({ need, begunAt }) => {
-      if (begunAt <= need.at + withinMs) return undefined
+    return each(needsOf(view, withinMs), ({ need, from, begunAt }) => {
+      if (begunAt <= from + withinMs) return undefined
+      const opened = from > need.at ? `its window had opened at ${clock(from)}, ` : ''
       return {
-        says: `${need.machine} ${needWords(need)} at ${clock(need.at)}, and had not begun to reboot at ${clock(need.at + withinMs)}, though the lock was free and nothing disturbed the cluster.`,
-        at: need.at + withinMs,
+        says: `${need.machine} ${needWords(need)} at ${clock(need.at)}, and had not begun to reboot at ${clock(from + withinMs)}, though ${opened}the lock was free and nothing disturbed the cluster.`,
+        at: from + withinMs,
         events: [need.id],
       }
     })
@@ -39,34 +41,43 @@ export const rebootsAtOnce: Invariant = {
 const patienceMs = ({ topology, tuning }: View): number =>
   (hasFleetLock(topology) ? 5 : 3) * tuning.callTimeoutMs + 2 * tuning.lockBackoffMs
 
-function* needsOf(view: View, withinMs: number): Generator<{ readonly need: RebootNeed; readonly begunAt: number }> {
+interface Chance {
+  readonly need: RebootNeed
+  /** Since when it may reboot. */
+  readonly from: number
+  readonly begunAt: number
+}
+
+function* needsOf(view: View, withinMs: number): Generator<Chance> {
   const ends = endsOf(view)
   /** Until when each machine has a need already: it may be in the middle of a long pause between two tries. */
   const pending = new Map<MachineId, number>()
   for (const need of eventsAmong(view, 'reboot.asked', 'update.installed')) {
     const { machine, at } = need
     const spec = machineOf(view.topology, machine)
-    const until = at + withinMs
-    if (!spec || until > view.endedAt) continue
+    if (!spec) continue
     const begun = ends.get(machine)?.firstFrom(at)
     const begunAt = begun?.at ?? Infinity
     const isPending = at <= (pending.get(machine) ?? -1)
     pending.set(machine, begunAt)
     if (isPending) continue
+    const waits = [at, at + withinMs].some((look) => hasHours(inForce(view, spec, look)))
+    const from = waits ? opensAt(view, spec, at, Math.min(begunAt, view.endedAt), withinMs) : at
+    if (from === undefined || from + withinMs > view.endedAt) continue
+    const until = from + withinMs
     const now = inForce(view, spec, until)
     const { strategy, group } = now
     if (
       strategyOf({ ...spec, strategy }) === 'off' ||
-      hasHours(now) ||
       now.soakMs !== undefined ||
       now.after !== undefined ||
       begun?.kind === 'machine.off'
     )
       continue
-    if (!isFree(view, spec.id, group, at, Math.min(until, begunAt))) continue
-    if (begunAt > until && mayBackOff(view, now, at)) continue
+    if (!isFree(view, spec.id, group, from, Math.min(until, begunAt))) continue
+    if (begunAt > until && mayBackOff(view, now, from)) continue
     // its reboot is the first thing that disturbs the cluster
-    if (begunAt <= until || isCalm(view, at, until)) yield { need, begunAt }
+    if (begunAt <= until || isCalm(view, from, until)) yield { need, from, begunAt }
   }
 }
 

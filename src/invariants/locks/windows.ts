@@ -6,10 +6,10 @@ import type { RebootWindow } from '../../locksmith/window.ts'
 import type { MachineSpec, WindowSpec } from '../../machine/topology.ts'
 import { hasHours, type Hours, localTime, startOf, windowOf } from '../../machine/window.ts'
 import { timesOf } from '../../machine/window-times.ts'
-import { inForce } from '../history/configurations.ts'
+import { configurationsOf, inForce } from '../history/configurations.ts'
 import { eventsOf } from '../history/kinds.ts'
 import { memoised } from '../history/memo.ts'
-import { mayRebootWithin } from '../rules/hours.ts'
+import { firstOpen, mayRebootWithin } from '../rules/hours.ts'
 import type { View } from '../history/view.ts'
 
 /** `daily from 02:00 UTC for 1h, but not on 2026-12-24`, as it was written. */
@@ -60,6 +60,21 @@ export function mayHaveBeenOpen(view: View, spec: MachineSpec, at: number, earli
     if (!hasHours(hours)) return true
     return skews.some((skewMs) => mayRebootWithin(hours, startsAt + look + skewMs, startsAt + at + skewMs))
   })
+}
+
+/**
+ * When the machine's window is first open for so long, between two instants. Undefined: never, or its clock or its hours were set
+ * meanwhile: it need not notice that at once.
+ */
+export function opensAt(view: View, spec: MachineSpec, from: number, to: number, forMs: number): number | undefined {
+  const startsAt = startOf(view.startsAt)
+  const opens = firstOpen(inForce(view, spec, from), startsAt + from, startsAt + to, forMs)
+  if (opens === undefined) return undefined
+  const until = opens - startsAt + forMs
+  const isSet =
+    skewsDuring(view, spec.id, from, until).some((skewMs) => skewMs !== 0) ||
+    configurationsOf(view, spec.id).some(({ at }) => from < at && at <= Math.min(until, to))
+  return isSet ? undefined : opens - startsAt
 }
 
 /** The time of day at the machine, in the zone of its window, and the window. */

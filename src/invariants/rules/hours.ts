@@ -55,12 +55,8 @@ export function mayRebootWithin({ window, blackout = [], timeZone = 'UTC' }: Hou
  * For how long at a stretch it may reboot between two Unix times in milliseconds, less than a day apart. Where the clocks show the
  * start of a window twice or never, that time does not count: readings differ there.
  */
-export function longestOpen({ window, blackout = [], timeZone = 'UTC' }: Hours, from: number, to: number): number {
-  const times = window && [window, ...(window.also ?? [])]
-  const open = times?.flatMap(({ start, length }) =>
-    spansOf({ start, length, zone: window?.zone ?? timeZone }, to).filter(isSure),
-  )
-  const shut = blackout.map((dates) => daysOf(dates, timeZone))
+export function longestOpen(hours: Hours, from: number, to: number): number {
+  const { open, shut } = sureSpans(hours, to)
   const edges = [from, to, ...[...(open ?? []), ...shut].flatMap((span) => [span.from, span.to])]
   const within = edges.filter((at) => from <= at && at <= to).toSorted((a, b) => a - b)
   let [since, longest] = [from, 0]
@@ -72,6 +68,24 @@ export function longestOpen({ window, blackout = [], timeZone = 'UTC' }: Hours, 
     longest = Math.max(longest, at - since)
   }
   return longest
+}
+
+/** The first of these Unix times from which on it may reboot for `forMs` at a stretch, read in the same way; undefined: none. */
+export function firstOpen(hours: Hours, from: number, to: number, forMs: number): number | undefined {
+  const { open = [], shut } = sureSpans(hours, to)
+  return [from, ...open.map((span) => span.from), ...shut.map((span) => span.to)]
+    .filter((at) => from <= at && at <= to)
+    .toSorted((a, b) => a - b)
+    .find((at) => longestOpen(hours, at, at + forMs) >= forMs)
+}
+
+/** Absent `open`: there is no window. */
+function sureSpans({ window, blackout = [], timeZone = 'UTC' }: Hours, at: number) {
+  const times = window && [window, ...(window.also ?? [])]
+  const open = times?.flatMap(({ start, length }) =>
+    spansOf({ start, length, zone: window?.zone ?? timeZone }, at).filter(isSure),
+  )
+  return { open, shut: blackout.map((dates) => daysOf(dates, timeZone)) }
 }
 
 /** Both readings of its start are the same. */
