@@ -14,7 +14,7 @@ export const rolloutLogged: Invariant = {
   id: 'rollout-logged',
   promise: 'The log of a rollout tells of each update that was granted, has succeeded or has failed.',
   nature: 'safety',
-  cases: 'step of an update',
+  cases: 'update step',
   judge(view) {
     const logged = entriesOf(view)
     return each(toldOf(view), ({ version: { event, revision }, instance: { machine, track }, kind }) => {
