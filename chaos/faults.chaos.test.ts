@@ -31,6 +31,16 @@ const faults: readonly (readonly Step[])[] = [
   [
     { when: onGrant, do: 'kill-member', machine: 'm1', forMs: 2000 },
     { when: at, do: 'crash-daemon', machine: 'm0', daemon: 'lock daemon', forMs: 1000 },
+    {
+      when: at,
+      do: 'lose-answer',
+      machine: 'm2',
+      calls: 'reads',
+      applied: false,
+      refused: true,
+      count: 1,
+      forMs: 2000,
+    },
   ],
   [
     { when: at, do: 'cut', machine: 'm1', direction: 'both', forMs: 3000 },

@@ -50,6 +50,13 @@ test.each([
   expect(events.filter((event) => event.kind === 'lock.attempt')[1]).toMatchObject({ base })
 })
 
+test('one that is refused is known to have failed', () => {
+  const events = trial({ calls: 'writes', applied: false, refused: true, count: 1, forMs: 2_000 })
+  expect(events.filter(({ kind }) => kind === 'answer.lost')).toMatchObject([{ applied: false, refused: true }])
+  const outcomes = events.flatMap((event) => (event.kind === 'lock.attempt-ended' ? [event.outcome] : []))
+  expect(outcomes).toEqual(['fail', 'ok', 'ok'])
+})
+
 test('one that comes late finds that its machine has gone on', () => {
   const events = trial({ calls: 'writes', applied: true, lateMs: 300, count: 1, forMs: 2_000 })
   expect(lostIn(events)).toEqual([`txn of ${SEMAPHORE}: true`])
@@ -116,6 +123,10 @@ test('it says what is lost, and of whom', () => {
   expect(loseAnswerFault.words({ ...step, calls: 'disk', applied: false, oneIn: 3, count: undefined })).toBe(
     "lose one in 3 of m1's writes to its disk",
   )
+  const refused = { ...step, applied: false, refused: true } as const
+  expect(loseAnswerFault.words(refused)).toBe("refuse m1's next write to the store")
+  expect(loseAnswerFault.notApplicable?.({ ...refused, applied: true }, topology)).toMatch(/expected applied: false/)
+  expect(loseAnswerFault.notApplicable?.({ ...refused, calls: 'disk' }, topology)).toMatch(/expected fill-disk/)
   expect(loseAnswerFault.notApplicable?.({ ...step, calls: 'disk', lateMs: 5 }, topology)).toMatch(/expected no lateMs/)
   expect(loseAnswerFault.notApplicable?.({ ...step, machine: 'm3', calls: 'requests' }, topology)).toBe(
     '"m3" asks neither a FleetLock nor an update server',

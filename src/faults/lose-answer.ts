@@ -1,10 +1,11 @@
 // Calls of a machine end in `unknown` while its store and its servers are well: what was asked for is done and nobody says so, or
-// it never arrives. A cut link does that to all that a machine asks; this does it to one call, and the next is answered.
+// it never arrives. A cut link does that to all that a machine asks; this does it to one call, and the next is answered. Or it is
+// refused: programs have other code for a call of which they know that it failed.
 
 import fc from 'fast-check'
 import { z } from 'zod'
 import { askCall, type Calls, CALLS } from '../machine/control.ts'
-import { type LostAnswers, RESET } from '../machine/lost-answers.ts'
+import { type LostAnswers, REFUSED, RESET } from '../machine/lost-answers.ts'
 import { machineOf, type MachineSpec, membersOf, type Topology } from '../machine/topology.ts'
 import type { Tuning } from '../machine/tuning.ts'
 import { firstOf, type Program } from '../runtime/operation.ts'
@@ -39,6 +40,10 @@ export const loseAnswerFault: Fault<LoseAnswer> = {
         .positive()
         .optional()
         .describe('So many milliseconds later it is done, when the machine has gone on. Absent: at once'),
+      refused: z
+        .literal(true)
+        .optional()
+        .describe('What is not done is turned away, as by a store that has too much to do. Absent: nobody says'),
       oneIn: z.int().min(2).optional().describe('Chance takes one in so many, as on a lossy link. Absent: each'),
       count: z.int().positive().optional().describe('How many at most. Absent: all'),
       forMs: forMsField,
@@ -63,33 +68,37 @@ export const loseAnswerFault: Fault<LoseAnswer> = {
         })),
     )
   },
-  words({ machine, calls, applied, lateMs, oneIn, count }) {
+  words({ machine, calls, applied, lateMs, refused, oneIn, count }) {
     const late = applied && lateMs !== undefined ? `, and do ${count === 1 ? 'it' : 'them'} ${lateMs} ms later` : ''
     const which =
       oneIn === undefined
         ? `${machine}'s ${numbered(count, calls)}`
         : `one in ${oneIn} of ${machine}'s ${numbered(undefined, calls)}${count === undefined ? '' : ` (${count} at most)`}`
+    if (refused) return `refuse ${which}`
     return `lose ${applied ? (count === 1 ? 'the answer to ' : 'the answers to ') : ''}${which}${late}`
   },
-  notApplicable({ machine, calls, lateMs }, topology) {
+  notApplicable({ machine, calls, applied, lateMs, refused }, topology) {
+    if (refused && applied) return 'what is refused is not done, expected applied: false'
+    if (refused && calls === 'disk') return 'expected fill-disk for a disk that refuses'
     if (calls === 'disk') return lateMs === undefined ? noUpdateEngineOn(machine, topology) : IN_ORDER
     if (calls !== 'requests') return noMembers(topology)
     const spec = machineOf(topology, machine)
     return spec && !hasServer(spec) ? `"${machine}" asks neither a FleetLock nor an update server` : undefined
   },
   simpler(step) {
-    const [{ lateMs, ...atOnce }, { oneIn, ...each }] = [step, step]
+    const [{ lateMs, ...atOnce }, { refused, ...unsaid }, { oneIn, ...each }] = [step, step, step]
     const { count, ...always } = each
     return [
       ...(lateMs === undefined ? [] : [atOnce]),
+      ...(refused === undefined ? [] : [unsaid]),
       ...(oneIn === undefined ? [] : [each]),
       ...(count === undefined ? [] : [always]),
       ...(count === 1 ? [] : [{ ...each, count: 1 }]),
     ]
   },
   targets: ({ machine }) => [`the answers to ${machine}`],
-  *apply({ machine, calls, applied, lateMs, oneIn, count }, { tuning }) {
-    yield* loseAnswers(machine, { calls, applied, lateMs, oneIn, count })
+  *apply({ machine, calls, applied, lateMs, refused, oneIn, count }, { tuning }) {
+    yield* loseAnswers(machine, { calls, applied, lateMs, refused, oneIn, count })
     return {
       *begun() {
         const first = yield* firstOf({ lost: lostBy(machine), tried: untilTried(machine, calls, 'lost', tuning) })
@@ -107,13 +116,14 @@ export const loseAnswerFault: Fault<LoseAnswer> = {
 
 const IN_ORDER = 'a disk keeps the order of its writes, expected no lateMs'
 
-/** One of these kinds of calls, and what becomes of them: they never arrive, are done at once, or when their caller has gone on. */
+/** One of these kinds of calls, and what becomes of them: they never arrive, are refused, are done at once, or when their caller has gone on. */
 export const lostCalls = (among: readonly Calls[], { callTimeoutMs }: Tuning): fc.Arbitrary<LostAnswers> =>
   fc.constantFrom(...among).chain((calls) => {
     const late = LATEST[calls].map((most) =>
       fc.integer({ min: 1, max: Math.ceil(most * callTimeoutMs) }).map((lateMs) => ({ calls, applied: true, lateMs })),
     )
-    return fc.oneof(fc.constant({ calls, applied: false }), fc.constant({ calls, applied: true }), ...late)
+    const refused = calls === 'disk' ? [] : [fc.constant({ calls, applied: false, refused: true as const })]
+    return fc.oneof(fc.constant({ calls, applied: false }), fc.constant({ calls, applied: true }), ...refused, ...late)
   })
 
 /** By how many time-outs a call may be late. A server gives a request up; a member that hung carries a write out whenever it goes on. */
@@ -168,6 +178,7 @@ function* tried(machine: string, calls: Calls, expected: 'lost' | 'answered', tu
   if (outcome.kind !== 'ok') return { verdict: 'inconclusive', evidence: `${machine} was not there to ask` }
   const why = outcome.value === 'ok' ? undefined : JSON.stringify(outcome.value)
   const evidence = `${machine} tries a ${WORDS[calls].join(' ')}: ${why ?? 'answered'}`
-  const seen = why === undefined ? 'answered' : why.includes(RESET) ? 'lost' : undefined // there is no store, say
+  const isLost = [RESET, REFUSED].some((words) => why?.includes(words))
+  const seen = why === undefined ? 'answered' : isLost ? 'lost' : undefined // there is no store, say
   return { verdict: seen === undefined ? 'inconclusive' : seen === expected ? 'seen' : 'unseen', evidence }
 }

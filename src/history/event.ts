@@ -77,7 +77,13 @@ export type MachineFact =
   /** A reboot is needed. `by`: the program of the machine that says so; absent: somebody else asked. */
   | { readonly kind: 'reboot.asked'; readonly machine: MachineId; readonly by?: 'update engine' }
   /** A fault had a call of the machine end in `unknown`. `applied`: it was done all the same. */
-  | { readonly kind: 'answer.lost'; readonly machine: MachineId; readonly call: string; readonly applied: boolean }
+  | {
+      readonly kind: 'answer.lost'
+      readonly machine: MachineId
+      readonly call: string
+      readonly applied: boolean
+      readonly refused?: true | undefined
+    }
   /** The machine has made the same call so many times, thirty a second or more. */
   | {
       readonly kind: 'call.repeated'

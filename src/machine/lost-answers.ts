@@ -1,11 +1,11 @@
 // Calls of a machine that end in `unknown` though its store, its servers and the way to them are sound: the connection is reset
-// while a request or its answer is on its way, to a disk as to a server. Both worlds put this between a machine's programs and
-// their ports.
+// while a request or its answer is on its way, to a disk as to a server. Or they end in `fail`: whoever is asked has too much to
+// do. Both worlds put this between a machine's programs and their ports.
 
 import type { MachineFact, MachineId } from '../history/event.ts'
 import type { Host, Port, Reply } from '../runtime/host.ts'
-import { ok, type Outcome, unknown } from '../runtime/operation.ts'
-import type { StoreEnvelope } from '../store/contract.ts'
+import { fail, ok, type Outcome, unknown } from '../runtime/operation.ts'
+import { FAILURES, type StoreEnvelope } from '../store/contract.ts'
 import { ASKED, type Asked } from './asked.ts'
 import type { Calls } from './control.ts'
 
@@ -15,6 +15,8 @@ export interface LostAnswers {
   readonly applied: boolean
   /** What is asked for is done so many milliseconds after its caller was told that nobody knows; absent: before. */
   readonly lateMs?: number | undefined
+  /** What is not done is turned away, so its caller knows that. */
+  readonly refused?: true | undefined
   /** Chance takes one in so many; absent: each. */
   readonly oneIn?: number | undefined
   /** How many at most; absent: all. */
@@ -23,6 +25,9 @@ export interface LostAnswers {
 
 /** What a program is told of such a call. */
 export const RESET = 'the connection was reset'
+
+/** And of one that is turned away. */
+export const REFUSED = FAILURES.overloaded
 
 /** How long a connection takes to be reset, in milliseconds. */
 const RESET_MS = 1
@@ -66,15 +71,15 @@ class LosingPort {
     const how = this.#losses.inForce()?.how
     const lateMs = how?.applied === true ? how.lateMs : undefined
     if (isDelegation(raw)) this.#delegate(raw, reply)
-    else if (this.#takes(raw, lateMs !== undefined)) this.#reset(raw, reply, lateMs)
+    else if (how && this.#takes(raw, lateMs !== undefined)) this.#reset(raw, reply, how)
     else this.#port(raw, lateMs === undefined ? new Deaf(reply, () => this.#takes(raw, true)) : reply)
   }
 
-  /** @param lateMs the request arrives so long after its caller was told that nobody knows; undefined: never */
-  #reset(raw: unknown, reply: Reply, lateMs: number | undefined): void {
+  /** The request arrives after its caller was told that nobody knows, or never. */
+  #reset(raw: unknown, reply: Reply, { applied, lateMs, refused }: LostAnswers): void {
     const { later } = this.#losses
-    later(RESET_MS, () => reply.answer(unknown(RESET)))
-    if (lateMs !== undefined) later(RESET_MS + lateMs, () => this.#port(raw, NOBODY))
+    later(RESET_MS, () => reply.answer(refused ? fail(REFUSED) : unknown(RESET)))
+    if (applied && lateMs !== undefined) later(RESET_MS + lateMs, () => this.#port(raw, NOBODY))
   }
 
   /** Keep-alives that may be lost are sent one by one. */
@@ -93,7 +98,8 @@ class LosingPort {
     if (asked.isProbe === true) return true
     if (now.lost >= (now.how.count ?? Infinity) || random(now.how.oneIn ?? 1) !== 0) return false
     count()
-    record({ kind: 'answer.lost', machine: this.#machine, call: asked.words, applied })
+    const { refused } = now.how
+    record({ kind: 'answer.lost', machine: this.#machine, call: asked.words, applied, ...(refused && { refused }) })
     return true
   }
 }

@@ -49,6 +49,7 @@ function wordsFor(event: Event): string {
     case 'reboot.asked':
       return `${event.machine} is asked to reboot`
     case 'answer.lost':
+      if (event.refused) return `${event.machine} is turned away with this: ${event.call}`
       return `${event.machine} is not told ${event.applied ? 'that' : 'whether'} this was done${event.applied ? '' : ' (it was not)'}: ${event.call}`
     case 'call.repeated':
       return `${event.machine} has made the same call ${event.times} times within ${event.withinMs} ms: ${event.call}`
