@@ -80,6 +80,27 @@ const powerFailsOften: Situation = ({ steps, tuning }) => {
   return [...cuts.values()].some(({ length }) => length > 1 && length >= (tuning.updates?.bootTries ?? 1))
 }
 
+/** It is cut off for about two leases, and writes of another one come late as that ends. */
+const backAsGivenUp: Situation = (one) =>
+  some('cut', (cut) => {
+    const [leases, end] = [
+      (cut.forMs ?? 0) / 1_000 / (one.tuning.fleet?.ttlSeconds ?? 1),
+      since(cut)[1] + (cut.forMs ?? 0),
+    ]
+    const comesLate = some('lose-answer', (lost) => {
+      const [, from] = since(lost)
+      return lost.machine !== cut.machine && lost.lateMs !== undefined && from <= end && end <= from + lost.forMs
+    })
+    return leases > 1.5 && leases < 2.5 && comesLate(one)
+  })(one)
+
+const behindAsMade: Situation = (one) =>
+  one.steps.some(
+    (step) =>
+      (step.do === 'isolate-member' || step.do === 'slow-peers') &&
+      some('start-unit', (made) => since(made).join() === since(step).join())(one),
+  )
+
 const ANY: Situations = {
   'more than eight machines': [1, ({ topology }) => topology.machines.length > 8],
   'a reboot window': [30, ({ topology }) => topology.machines.some(({ window }) => window !== undefined)],
@@ -94,6 +115,7 @@ const ANY: Situations = {
   'members that are far from each other': [4, some('slow-peers')],
   'a machine that is replaced under its name': [4, some('replace-machine')],
   'requests that arrive when their caller has given them up': [10, some('lose-answer', ({ lateMs = 0 }) => lateMs > 0)],
+  'calls that are refused': [5, some('lose-answer', ({ refused }) => refused === true)],
   'a lossy link': [10, some('lose-answer', ({ oneIn }) => oneIn !== undefined)],
   'a fault that strikes while a program does something again': [
     10,
@@ -119,6 +141,12 @@ const UPDATES: Situations = {
   'a release whose file is missing': [4, some('publish', ({ behaviour }) => behaviour === 'missing')],
   'a release that cannot be unpacked': [4, some('publish', ({ behaviour }) => behaviour === 'no-archive')],
   'writes to a disk that are lost': [10, some('lose-answer', ({ calls }) => calls === 'disk')],
+  'clocks that are wrong from the beginning': [8, some('set-clock', ({ when }) => 'at' in when && when.at === 0)],
+  'a release that follows a fallback': [3, some('publish', (step) => since(step)[0].startsWith('update.rolled-back'))],
+  'a server that fails as a failure is reported': [
+    3,
+    some('impair-updates', (step) => /^update\.(?:failed|refused)/.test(since(step)[0])),
+  ],
   'office hours': [6, some('set-policy', ({ policy }) => policy.officeHours === true)],
   'a release that is barred from channels': [2, some('blacklist', ({ channels }) => channels.length > 0)],
   'a file that a daemon refuses, and then one that is right': [6, configuredAgain],
@@ -133,6 +161,8 @@ const FLEET: Situations = {
   'a machine by its id': [1, inFile(/^MachineID=/m)],
   'a machine that joins later': [10, some('add-machine')],
   'a store that forgets what a machine has not heard': [10, forgottenMeanwhile],
+  'a machine that is back as it is given up': [8, backAsGivenUp],
+  'a member that is behind as a unit is made': [4, behindAsMade],
   'a record that nobody can read': [4, (one) => some('garble-state')(one) || some('leave-garbage')(one)],
 }
 

@@ -85,6 +85,12 @@ const WORDS: Readonly<Record<Exclude<Behaviour, 'boots'>, string>> = {
   'no-archive': 'which cannot be unpacked',
 }
 
+/** By what a machine says that a bad release has come to nothing. */
+export function endOf(behaviour: Behaviour): 'update.rolled-back' | 'update.failed' | 'update.refused' {
+  if (SOUND.includes(behaviour)) return 'update.rolled-back'
+  return behaviour === 'missing' || behaviour === 'no-archive' ? 'update.failed' : 'update.refused'
+}
+
 /** Nearly all of these get as far as a boot. */
 export const mostlyInstalled: fc.Arbitrary<Behaviour> = fc.oneof(
   { weight: 6, arbitrary: fc.constantFrom('boots', 'boots', 'boots', ...SOUND) },

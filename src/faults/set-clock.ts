@@ -3,7 +3,9 @@
 import fc from 'fast-check'
 import { z } from 'zod'
 import { askDate } from '../machine/control.ts'
+import type { MachineSpec } from '../machine/topology.ts'
 import type { Tuning } from '../machine/tuning.ts'
+import { hasHours } from '../machine/window.ts'
 import { now, type Program, sleep } from '../runtime/operation.ts'
 import { forMsField, machineField } from '../steps/fields.ts'
 import { setClock } from '../worlds/world.ts'
@@ -29,6 +31,9 @@ const YEARS_MS = 56 * 365 * 24 * 3_600_000
 /** Tried in place of a drawn one, the least first. */
 const PLAIN_MS = [LEAST_MS, 60_000, 3_600_000, 24 * 3_600_000]
 
+/** Who has neither hours nor updates does not. */
+export const readsCalendar = (spec: MachineSpec): boolean => hasHours(spec) || spec.channel !== undefined
+
 export const setClockFault: Fault<SetClock> = {
   do: 'set-clock',
   schema: z
@@ -43,8 +48,7 @@ export const setClockFault: Fault<SetClock> = {
     })
     .describe('The wall clock of the machine is wrong'),
   arbitrary: ({ topology, tuning }) => {
-    // who has neither a window nor updates does not look at the calendar
-    const machines = topology.machines.filter(({ window, channel }) => window !== undefined || channel !== undefined)
+    const machines = topology.machines.filter(readsCalendar)
     if (machines.length === 0) return undefined
     return fc.record({
       do: fc.constant('set-clock' as const),

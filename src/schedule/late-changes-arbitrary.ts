@@ -6,13 +6,15 @@
 import { reboots } from '../actions/ask-reboot.ts'
 import { spare, sparing } from '../actions/set-max.ts'
 import { hasFleet, membersOf } from '../machine/topology.ts'
+import { afterBadRelease } from './bad-release-arbitrary.ts'
 import { below, inTurn, oneOf, scattered } from './chance.ts'
 import { changedWhileHeldUp, rebootedWhileHeldUp } from './held-up-arbitrary.ts'
-import { askedTogether, forgotten, leavesUnheard } from './late-units-arbitrary.ts'
+import { askedElsewhere, askedTogether, backAsGivenUp, forgotten, leavesUnheard } from './late-units-arbitrary.ts'
 import { diskInDoubt, powerFailsAgain, replacedAfterFallback } from './late-updates-arbitrary.ts'
 import { movedAndBack } from './other-channel-arbitrary.ts'
 import type { Schedule, Step } from './schedule.ts'
 import { waysIn } from './ways.ts'
+import { wrongClocks } from './wrong-clocks-arbitrary.ts'
 
 /**
  * One schedule in so many has a lowered limit, or a disk that does not answer. Of those that run units one has a store that forgets,
@@ -20,6 +22,8 @@ import { waysIn } from './ways.ts'
  * In as many without units an operator reboots a machine by hand, or moves one that updates itself to another group, and in as many a
  * machine reboots twice while it gives its lock back. In a few of the others the store loses a member, a machine its power again and again,
  * one leaves for good and is not heard, one is replaced after a fallback, or one follows another channel for a while.
+ * Some bad releases have a sequel. In one schedule of twice as many the clocks are wrong, in one a unit is asked about where nobody
+ * has heard of it, and in one a machine is back as it is given up.
  */
 const EACH = 4
 
@@ -40,6 +44,10 @@ export function withLateChanges(schedule: Schedule): Schedule {
     ...(chance % EACH === 3 && chance % (4 * EACH) > 7 ? movedAndBack(schedule, chance) : []),
     ...(chance % (2 * EACH) === 3 ? leavesUnheard(schedule, chance) : []),
     ...(below(EACH, chance, 50) === 0 ? recoversUnheard(schedule, chance) : []),
+    ...(below(2, chance, 60) === 0 && chance % EACH < 3 ? afterBadRelease(schedule, scattered(chance + 61)) : []),
+    ...(below(2 * EACH, chance, 64) === 0 ? askedElsewhere(schedule, chance) : []),
+    ...(below(2 * EACH, chance, 64) === 1 ? backAsGivenUp(schedule, chance) : []),
+    ...(below(2 * EACH, chance, 62) === 0 ? wrongClocks(schedule, scattered(chance + 63)) : []),
   ]
   return late.length === 0 ? schedule : { ...schedule, steps: [...schedule.steps, ...late] }
 }

@@ -1,5 +1,6 @@
 // Late changes (late-changes-arbitrary.ts) to schedules in which units run.
 
+import { LEAST_DELAY_MS } from '../faults/slowed.ts'
 import { firstFleetOf, membersOf } from '../machine/topology.ts'
 import { below, inTurn, oneOf } from './chance.ts'
 import type { Schedule, Step } from './schedule.ts'
@@ -7,6 +8,10 @@ import { AT_ONCE_MS } from './unit-groups-arbitrary.ts'
 
 const startedBy = (steps: readonly Step[]): readonly string[] =>
   steps.flatMap((step) => (step.do === 'start-unit' ? [step.unit] : []))
+
+/** Those that are likely to have a unit: of machines that have equally few, fleet takes the first. Losing another one shows little. */
+const busiest = (machines: readonly string[], { steps }: Schedule): readonly string[] =>
+  machines.slice(0, Math.ceil(new Set(startedBy(steps)).size / 2))
 
 /**
  * A unit is changed while one of the machines cannot hear of it, and when that one is back the store cannot tell it any more. Either keys
@@ -24,6 +29,52 @@ export function forgotten({ topology, tuning: { callTimeoutMs }, steps }: Schedu
     { when: { at }, do: 'cut', machine, direction: 'both', forMs },
     { when: { at: at + Math.ceil(forMs / 7) }, do: verb, machine: through, unit },
     { when: { at: at + Math.ceil(forMs / 2) }, do: 'compact' },
+  ]
+}
+
+/** A unit is made through one machine, and at once asked about through another, whose member is behind the others. */
+export function askedElsewhere({ topology, tuning, steps }: Schedule, chance: number): readonly Step[] {
+  const members = membersOf(topology)
+  const made = steps.find((step) => step.do === 'start-unit')
+  if (made === undefined || !('at' in made.when) || members.length < 2) return []
+  const others = firstFleetOf(topology).filter((id) => id !== made.machine)
+  const machine = oneOf(others, chance, 70)
+  // a machine asks its own member, or else the first one
+  const member = members.find((id) => id === machine) ?? members[0]
+  if (machine === undefined || member === undefined) return []
+  const { when, unit } = made
+  const delayMs = Math.max(LEAST_DELAY_MS, Math.floor(0.4 * tuning.electionMs))
+  const behind = { when, machine: member, forMs: 2 * tuning.callTimeoutMs }
+  return [
+    below(2, chance, 71) === 0 ? { ...behind, do: 'isolate-member' } : { ...behind, do: 'slow-peers', delayMs },
+    { when: { at: when.at + below(delayMs, chance, 72) }, do: 'start-unit', machine, unit },
+  ]
+}
+
+/** Of a larger cluster no more machines lose calls. */
+const MOST_LOSSY = 4
+
+/**
+ * A machine is back about when the others give it up, two leases after they heard of it last. Some of what they write by then is made
+ * late.
+ */
+export function backAsGivenUp(schedule: Schedule, chance: number): readonly Step[] {
+  const { topology, tuning } = schedule
+  const { callTimeoutMs, fleet } = tuning
+  const machine = oneOf(busiest(firstFleetOf(topology), schedule), chance, 73)
+  const others = firstFleetOf(topology).filter((id) => id !== machine)
+  if (!fleet || machine === undefined || others.length === 0 || membersOf(topology).length === 0) return []
+  const ttlMs = 1_000 * fleet.ttlSeconds
+  const at = 2 * callTimeoutMs + below(4 * callTimeoutMs, chance, 74)
+  const forMs = Math.floor(1.7 * ttlMs) + below(Math.ceil(0.4 * ttlMs), chance, 75)
+  const late = {
+    when: { at: at + Math.floor(1.6 * ttlMs) },
+    ...({ do: 'lose-answer', calls: 'writes', applied: true, oneIn: 2 } as const),
+    ...{ lateMs: callTimeoutMs + below(3 * callTimeoutMs, chance, 76), forMs: Math.ceil(ttlMs / 2) },
+  }
+  return [
+    { when: { at }, do: 'cut', machine, direction: 'both', forMs },
+    ...others.slice(0, MOST_LOSSY).map((other) => ({ ...late, machine: other })),
   ]
 }
 
@@ -52,10 +103,12 @@ export function askedTogether(
  * A machine is removed for good, and some of what it says last is lost: it cannot give back all that it has. Or the store is
  * full, and refuses to give its units to others.
  */
-export function leavesUnheard({ topology, tuning: { callTimeoutMs } }: Schedule, chance: number): readonly Step[] {
+export function leavesUnheard(schedule: Schedule, chance: number): readonly Step[] {
+  const { topology } = schedule
+  const { callTimeoutMs } = schedule.tuning
   const members = membersOf(topology)
   const workers = firstFleetOf(topology).filter((id) => !members.includes(id))
-  const machine = oneOf(workers, chance, 24)
+  const machine = oneOf(busiest(workers, schedule), chance, 24)
   if (machine === undefined || workers.length < 2) return []
   const at = 4 * callTimeoutMs + below(8 * callTimeoutMs, chance, 25)
   const leaves: Step = { when: { at }, do: 'remove-machine', machine }
