@@ -38,6 +38,15 @@ describe('minimise', () => {
     )
   })
 
+  test('a bug that one reboot shows is small after a few trials, however busy its schedule was', () => {
+    const busy = fc.sample(scheduleArbitrary({ updates: 'always', fleet: 'always' }), { seed: 1, numRuns: 10 })
+    const fails = (candidate: Schedule) => count(candidate, 'ask-reboot') + count(candidate, 'publish') > 0
+    for (const schedule of busy) {
+      const { steps, tuning } = minimise(schedule, fails, { keepTopology: false, maxRuns: 3 }).schedule
+      expect([steps, tuning]).toMatchObject([[{ do: 'ask-reboot' }], QUICK])
+    }
+  })
+
   test('of several ways to the same fault takes the simplest, whichever was drawn', () => {
     const steps: Step[] = [
       { when: { at: 0 }, do: 'ask-reboot', machine: 'm0' },

@@ -11,7 +11,7 @@ import { expectingAs, plainFleet, plainUnits, unitsFirst, withoutZones } from '.
 import { dropCauses, dropSkipped } from './history.ts'
 import { otherKindsThen, otherReleases, otherSeeds } from './neighbours.ts'
 import { Search } from './search.ts'
-import { FEW_STEPS, oneFault, otherInstants, otherSteps, smallStories } from './stories.ts'
+import { FEW_STEPS, oneFault, otherInstants, otherSteps, plainestStory, smallStories } from './stories.ts'
 import { dropChunks, dropPairs, dropSingles, otherOrders, plainFields, plainKinds, plainPlaces } from './steps.ts'
 import { plainInstants, plainLengths } from './times.ts'
 import { configuredAlready, plainChannels, plainVersions, withoutPromotions } from './updates.ts'
@@ -90,6 +90,7 @@ export function minimise(
     for (const pass of stage) if (!search.spent) pass(search)
     return search.best !== before
   }
+  if (!keepTopology) plainestStory(search)
   while (stages.some(getsFurther));
   if (!keepTopology && !search.spent) {
     smallStories(search, keepFiles)

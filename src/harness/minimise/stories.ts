@@ -35,6 +35,18 @@ function momentsIn({ tuning }: Schedule): readonly When[] {
 const onSmallClusters = (schedule: Schedule): readonly Schedule[] =>
   onPlainClusters({ ...schedule, seed: 0, tuning: quickFor(schedule.topology) }, MOST_MACHINES)
 
+/** One reboot, on small clusters without units and updates. */
+function bareReboots(schedule: Schedule): readonly Schedule[] {
+  const machines = schedule.topology.machines.map(({ channel: _, fleet: __, ...spec }) => spec)
+  const bare = onSmallClusters({ ...schedule, topology: { machines }, steps: [] })
+  return bare.map((setting) => ({ ...setting, steps: [openingOf(setting)] }))
+}
+
+/** These cost next to nothing, and a daemon's first bugs need no more: a test has no time to take a busy schedule apart. */
+export function plainestStory(search: Search): void {
+  search.startOver(bareReboots(search.best), mostRuns(search.best))
+}
+
 /** The plainest thing to ask of the cluster, alone or with one thing that happens on its way. */
 export function smallStories(search: Search, keepFiles: boolean): void {
   const { best } = search
@@ -43,10 +55,8 @@ export function smallStories(search: Search, keepFiles: boolean): void {
     onSmallClusters({ ...best, steps: [] }).flatMap((setting) =>
       stepsIn(setting).map((steps) => ({ ...setting, steps })),
     )
-  const machines = best.topology.machines.map(({ channel: _, fleet: __, ...spec }) => spec)
-  const bare = onSmallClusters({ ...best, topology: { machines }, steps: [] })
   const short = [
-    ...bare.map((setting) => ({ ...setting, steps: [openingOf(setting)] })),
+    ...bareReboots(best),
     ...withSteps((setting) => {
       const opening = openingOf(setting, keepFiles ? best.steps : [])
       return [[], ...[opening, { ...opening, when: LATER }, ...failing(opening)].map((step) => [step])]
