@@ -81,7 +81,7 @@ const rooms = [
   })),
   {
     room: 'schedule',
-    code: ['actions', 'faults', 'machine', 'updates', 'runtime/json\\.ts'],
+    code: ['actions', 'faults', 'machine', 'updates', 'runtime/(?:json|random)\\.ts'],
     types: ['steps', 'history'],
     npm: ['fast-check', 'zod'],
     why: 'a schedule is data: it is drawn, shrunk and stored without being run',

@@ -1,7 +1,12 @@
 // Choices that follow from a schedule's own seed. They take no draw from fast-check, so a new one leaves all others as they were.
 
-/** Neighbours among seeds have nothing in common, and small ones are drawn often. */
-export const scattered = (seed: number): number => (Math.imul(seed + 1, 0x9e3779b1) >>> 0) >>> 8
+import { drawAt } from '../runtime/random.ts'
+
+/**
+ * Neighbours among seeds have nothing in common, and small ones are drawn often. One product would not do: those of two seeds always
+ * differ by the same amount, so one choice would fix all the others.
+ */
+export const scattered = (seed: number): number => drawAt(0, seed) >>> 8
 
 /** A number below `most`, another one for each `salt`. */
 export const below = (most: number, chance: number, salt: number): number =>
