@@ -163,6 +163,16 @@ const FLEET: Situations = {
   'a store that forgets what a machine has not heard': [10, forgottenMeanwhile],
   'a machine that is back as it is given up': [8, backAsGivenUp],
   'a member that is behind as a unit is made': [4, behindAsMade],
+  'a short fault long after all else': [
+    8,
+    ({ steps, tuning }) =>
+      steps.some(
+        (step) =>
+          isFault(step) &&
+          (step.forMs ?? Infinity) <= tuning.callTimeoutMs &&
+          since(step)[1] > 12 * tuning.callTimeoutMs,
+      ),
+  ],
   'a record that nobody can read': [4, (one) => some('garble-state')(one) || some('leave-garbage')(one)],
 }
 

@@ -9,7 +9,14 @@ import { hasFleet, membersOf } from '../machine/topology.ts'
 import { afterBadRelease } from './bad-release-arbitrary.ts'
 import { below, inTurn, oneOf, scattered } from './chance.ts'
 import { changedWhileHeldUp, rebootedWhileHeldUp } from './held-up-arbitrary.ts'
-import { askedElsewhere, askedTogether, backAsGivenUp, forgotten, leavesUnheard } from './late-units-arbitrary.ts'
+import {
+  askedElsewhere,
+  askedTogether,
+  backAsGivenUp,
+  forgotten,
+  leavesUnheard,
+  outOfTheBlue,
+} from './late-units-arbitrary.ts'
 import { diskInDoubt, powerFailsAgain, replacedAfterFallback } from './late-updates-arbitrary.ts'
 import { movedAndBack } from './other-channel-arbitrary.ts'
 import type { Schedule, Step } from './schedule.ts'
@@ -23,7 +30,7 @@ import { wrongClocks } from './wrong-clocks-arbitrary.ts'
  * machine reboots twice while it gives its lock back. In a few of the others the store loses a member, a machine its power again and again,
  * one leaves for good and is not heard, one is replaced after a fallback, or one follows another channel for a while.
  * Some bad releases have a sequel. In one schedule of twice as many the clocks are wrong, in one a unit is asked about where nobody
- * has heard of it, and in one a machine is back as it is given up.
+ * has heard of it, in one a machine is back as it is given up, and in one a fault comes when all is well again.
  */
 const EACH = 4
 
@@ -44,9 +51,9 @@ export function withLateChanges(schedule: Schedule): Schedule {
     ...(chance % EACH === 3 && chance % (4 * EACH) > 7 ? movedAndBack(schedule, chance) : []),
     ...(chance % (2 * EACH) === 3 ? leavesUnheard(schedule, chance) : []),
     ...(below(EACH, chance, 50) === 0 ? recoversUnheard(schedule, chance) : []),
+    // not beside `movedAndBack`: both publish the next version
     ...(below(2, chance, 60) === 0 && chance % EACH < 3 ? afterBadRelease(schedule, scattered(chance + 61)) : []),
-    ...(below(2 * EACH, chance, 64) === 0 ? askedElsewhere(schedule, chance) : []),
-    ...(below(2 * EACH, chance, 64) === 1 ? backAsGivenUp(schedule, chance) : []),
+    ...([askedElsewhere, backAsGivenUp, outOfTheBlue][below(2 * EACH, chance, 64)]?.(schedule, chance) ?? []),
     ...(below(2 * EACH, chance, 62) === 0 ? wrongClocks(schedule, scattered(chance + 63)) : []),
   ]
   return late.length === 0 ? schedule : { ...schedule, steps: [...schedule.steps, ...late] }

@@ -5,6 +5,7 @@ import { firstFleetOf, membersOf } from '../machine/topology.ts'
 import { below, inTurn, oneOf } from './chance.ts'
 import type { Schedule, Step } from './schedule.ts'
 import { AT_ONCE_MS } from './unit-groups-arbitrary.ts'
+import { busyMs } from './workload-arbitrary.ts'
 
 const startedBy = (steps: readonly Step[]): readonly string[] =>
   steps.flatMap((step) => (step.do === 'start-unit' ? [step.unit] : []))
@@ -76,6 +77,27 @@ export function backAsGivenUp(schedule: Schedule, chance: number): readonly Step
     { when: { at }, do: 'cut', machine, direction: 'both', forMs },
     ...others.slice(0, MOST_LOSSY).map((other) => ({ ...late, machine: other })),
   ]
+}
+
+/**
+ * One short fault when all else is over and the units have run for a lease. What a cluster has to ride out is judged only where it was
+ * well before, and most schedules never leave it alone for so long.
+ */
+export function outOfTheBlue(schedule: Schedule, chance: number): readonly Step[] {
+  const { topology, tuning } = schedule
+  const { callTimeoutMs, stormMs, fleet } = tuning
+  const machine = oneOf(busiest(firstFleetOf(topology), schedule), chance, 77)
+  const member = oneOf(membersOf(topology), chance, 78)
+  if (!fleet || machine === undefined || member === undefined) return []
+  const when = { at: Math.min(Math.floor(0.9 * stormMs), busyMs(schedule) + 2_000 * fleet.ttlSeconds) }
+  const forMs = 1 + below(Math.ceil(callTimeoutMs / 2), chance, 79)
+  const faults: readonly Step[] = [
+    { when, do: 'crash-daemon', machine, daemon: 'fleet', forMs },
+    { when, do: 'cut', machine, direction: 'both', forMs },
+    { when, do: 'hang', machine, forMs },
+    { when, do: 'kill-member', machine: member, forMs },
+  ]
+  return inTurn(faults, chance, 80).slice(0, 1)
 }
 
 /** So many units at most are named in one order. */
