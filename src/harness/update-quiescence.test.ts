@@ -125,6 +125,19 @@ describe('a machine is at rest', () => {
     expect(atRest(begins, recalled, checked())).toBe(false)
     expect(atRest(begins, recalled, checked(), begins, checked())).toBe(true)
   })
+  test('nor when it has just been found to run an earlier grant, which is not what is offered now', () => {
+    const instance = {
+      machine: 'm0',
+      track: 'stable',
+      version: '1.1.0',
+      status: 'Complete',
+      lastUpdateVersion: '1.1.0',
+    }
+    const value = JSON.stringify({ ...instance, updateInProgress: false, lastCheckAt: 1, history: [] })
+    const complete: Fact = { kind: 'store.put', key: instanceKey('stable', 'm0'), value, revision: 3 }
+    expect(atRest(begins, complete, checked())).toBe(false)
+    expect(atRest(begins, complete, checked(), begins, complete, checked())).toBe(true)
+  })
   test('no longer after a reboot, until it has asked again', () => {
     const boot: Fact = { kind: 'boot.started', machine: 'm0', boot: 2 }
     expect(atRest(begins, checked(), boot)).toBe(false)

@@ -31,8 +31,10 @@ export class UpdateQuiescence {
   #offers = 0
   /** By machine: the value of `#offers` when its current check began or, between two checks, when the last one ended. */
   readonly #asked = new Map<MachineId, number>()
-  /** Machines whose grant was taken back at this check: at the next they may be given another. */
-  readonly #recalled = new Set<MachineId>()
+  /** Machines whose grant has ended at this check, though they lack what is offered: at the next they may be given that. */
+  readonly #ended = new Set<MachineId>()
+  /** The keys of the records that say `Complete`. */
+  readonly #complete = new Set<string>()
   readonly #done = new Map<MachineId, Set<string>>()
   readonly #told = new ToldReleases()
   readonly #refusals: Refusals
@@ -98,7 +100,7 @@ export class UpdateQuiescence {
         if (this.#asked.get(event.machine) === this.#offers && this.#hasNothingToDo(event)) {
           this.pending.delete(event.machine)
         }
-        if (this.#recalled.delete(event.machine)) this.#dirty(event.machine)
+        if (this.#ended.delete(event.machine)) this.#dirty(event.machine)
         this.#asked.set(event.machine, this.#offers)
         break
       default:
@@ -129,8 +131,12 @@ export class UpdateQuiescence {
   #seeInstance({ key, value }: EventOf<'store.put'>): void {
     if (!key.startsWith(INSTANCES_PREFIX) || !value.includes(COMPLETE)) return
     try {
-      const { machine, status, version, lastUpdateVersion } = decodeInstance(key, value)
-      if (status === COMPLETE && lastUpdateVersion !== version) this.#recalled.add(machine)
+      const { machine, track, status, version, lastUpdateVersion } = decodeInstance(key, value)
+      const wasComplete = this.#complete.delete(key)
+      if (status !== COMPLETE) return
+      this.#complete.add(key)
+      const isOvertaken = !wasComplete && this.#offered.get(track) !== version
+      if (lastUpdateVersion !== version || isOvertaken) this.#ended.add(machine)
     } catch (error) {
       if (!(error instanceof InstanceCorrupt)) throw error // an operator's own edit says nothing
     }
