@@ -17,7 +17,7 @@ interface Request {
 
 /**
  * Each change of a unit in the registry must come from exactly one request: one that was acknowledged at that revision, or
- * one whose answer was lost, which explains one change at most. Changes of the lock are judged by semaphore-consistent.
+ * one whose answer was lost, which explains one change at most, and none if the operator was told that it was not made. Changes of the lock are judged by semaphore-consistent.
  */
 export const acknowledgedKept: Invariant = {
   id: 'acknowledged-kept',
@@ -41,17 +41,22 @@ export const acknowledgedKept: Invariant = {
         const acknowledged = byRevision.get(revision)
         const isIts = (each: Request): boolean =>
           !used.has(each) && each.asked.at <= at + CLOCK_SLACK_MS && made(each.asked, name, was, job)
-        const request = acknowledged ?? unanswered.get(name)?.find(isIts)
+        const possible = unanswered.get(name)?.filter(isIts) ?? []
+        const request = acknowledged ?? possible.find((each) => refusalOf(view, each) === undefined)
         if (request && made(request.asked, name, was, job)) {
           used.add(request)
           byRevision.delete(revision)
           continue
         }
         const became = job === undefined ? 'gone' : was === undefined ? 'made' : 'changed'
+        const refusal = acknowledged ? undefined : possible.map((each) => refusalOf(view, each))[0]
+        const but = refusal
+          ? `whoever had asked for that was told at ${clock(refusal.at)} that it was not`
+          : 'nobody had asked for that'
         return violated({
-          says: `${name} was ${became} at ${clock(at)} (revision ${revision}), and nobody had asked for that.`,
+          says: `${name} was ${became} at ${clock(at)} (revision ${revision}), and ${but}.`,
           at,
-          events: events.map(({ id }) => id),
+          events: [...events, ...(refusal ? [refusal] : [])].map(({ id }) => id),
         })
       }
       before = snapshot.jobs
@@ -69,6 +74,25 @@ const requestsOf = memoised((view): readonly Request[] => {
     acknowledged: done.get(`${asked.source} ${asked.request}`),
   }))
 })
+
+/** What fleet's API says beside the status 503, where it knows. */
+const NOT_MADE = 'nothing was changed'
+
+/** The answer that told an operator that this was not done; undefined: some step that it may be of was told no such thing. */
+function refusalOf(view: View, { asked }: Request): EventOf<'operator.answered'> | undefined {
+  const answers = eventsOf(view, 'step.applied')
+    .filter(({ step, at }) => view.expected.states.get(step)?.unit === asked.unit && at <= asked.at + CLOCK_SLACK_MS)
+    .map(({ step }) => answersOf(view).get(step))
+    // one that had no answer from the API may still reach it
+    .filter((answer) => answer === undefined || !isFromApi(answer) || answer.at >= asked.at - CLOCK_SLACK_MS)
+  const isRefusal = (answer: EventOf<'operator.answered'> | undefined): boolean =>
+    answer !== undefined && isFromApi(answer) && (answer.outcome === 'fail' || answer.detail.includes(NOT_MADE))
+  return answers.every(isRefusal) ? answers[0] : undefined
+}
+
+const isFromApi = ({ detail }: EventOf<'operator.answered'>): boolean => /^\d{3}\b/.test(detail)
+
+const answersOf = memoised((view) => new Map(eventsOf(view, 'operator.answered').map((event) => [event.step, event])))
 
 /** Is it about what the unit's submitter wants? */
 const isSubmitted = ({ part }: JobWrite): boolean => part === 'object' || part === 'target-state'

@@ -174,13 +174,13 @@ describe('acknowledged-kept', () => {
   ])('is violated by %s', (_, story, sentence) => breaks(story, 'acknowledged-kept', sentence))
 
   /** Its first step is told that all is well, after the platform has done this. */
-  function answered(verb: string, done: (story: FleetStory) => unknown): FleetStory {
+  function answered(verb: string, done: (story: FleetStory) => unknown, outcome = 'ok', detail = '204'): FleetStory {
     const story = running().wait(1_000)
     const step = { when: { at: 0 }, do: verb, machine: 'm0', unit: DB }
     story.setting = { ...story.setting, steps: [step] } as typeof story.setting
     story.say('conductor', { kind: 'step.applied', step: 1, does: verb })
     done(story)
-    story.say('conductor', { kind: 'operator.answered', step: 1, does: verb, outcome: 'ok', detail: '204' })
+    story.say('conductor', { kind: 'operator.answered', step: 1, does: verb, outcome, detail })
     return story
   }
 
@@ -198,6 +198,18 @@ describe('acknowledged-kept', () => {
       sentence,
     )
     holds(answered(verb, done))
+  })
+
+  test('is violated by an API that says of a write of unknown outcome that it was not made', () => {
+    const unanswered = (story: FleetStory) => {
+      story.tell('m0', { kind: 'unit.asked', request: 99, change: 'set', unit: DB, hash: null, targetState: 'loaded' })
+      story.txn([`${KEY}/target-state`, 'loaded'])
+    }
+    const sentence = /^db\.service was changed at .* whoever had asked for that was told at .* that it was not\.$/
+    breaks(answered('stop-unit', unanswered, 'unknown', '503: nothing was changed'), 'acknowledged-kept', sentence)
+    breaks(answered('stop-unit', unanswered, 'fail', '409'), 'acknowledged-kept', sentence)
+    holds(answered('stop-unit', unanswered, 'unknown', '503: it is not known whether the change was made'))
+    holds(answered('stop-unit', unanswered, 'unknown', 'no answer in time'))
   })
 
   function stateWritten(asked: string, written: string): FleetStory {
