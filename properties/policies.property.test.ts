@@ -52,5 +52,5 @@ test('a machine soaks, also when its daemon crashes meanwhile', () => {
 test('of several windows one has to be open', () => {
   const app = { machines: 1, channel: false, window: 'Mon 00:00 1h; Sat 22:30 90m' } // runs begin on a Monday, at midnight
   expect(tried({ app }, [ask('app-1')])).toMatchObject({ reboots: ['app'], broken: [] })
-  expect(tried({ app }, [ask('app-1')], allWindowsOpen).broken).toEqual(['reboots-happen'])
+  expect(tried({ app }, [ask('app-1')], allWindowsOpen).broken).toEqual(['reboots-happen', 'reboots-at-once'])
 })

@@ -2,6 +2,7 @@
 // plans by the time at which they are made. Either units change, or the machine reboots again.
 
 import { reboots } from '../actions/ask-reboot.ts'
+import { LEAST_DELAY_MS } from '../faults/slowed.ts'
 import { firstFleetOf, membersOf } from '../machine/topology.ts'
 import { numbersFrom } from './chance.ts'
 import type { Schedule, Step } from './schedule.ts'
@@ -36,6 +37,45 @@ export function changedWhileHeldUp(
     },
     ...(change === 'start-unit' ? [] : [{ when: { at }, do: change, machine: through, unit: unit.unit }]),
     { ...next, when: { at: at + below(callTimeoutMs) }, machine: through },
+  ]
+}
+
+/** What an operator asks for, and what a moment later. */
+const SECOND_THOUGHTS = [
+  ['start-unit', 'destroy-unit'],
+  ['unload-unit', 'start-unit'],
+  ['stop-unit', 'start-unit'],
+  ['destroy-unit', 'start-unit'],
+] as const
+
+/** Of a larger cluster no more machines are slow. */
+const MOST_SLOW = 4
+
+/**
+ * An order is taken back at once, and all other machines have slow links: what they do about the first comes after the second, and none
+ * of their calls is given up.
+ * @param chance as above
+ */
+export function takenBackAtOnce(
+  { topology, tuning: { callTimeoutMs }, steps }: Schedule,
+  chance: number,
+): readonly Step[] {
+  const below = numbersFrom(chance)
+  const made = steps.find((step): step is Start => step.do === 'start-unit')
+  const [first, second] = SECOND_THOUGHTS[below(SECOND_THOUGHTS.length)] ?? []
+  if (!made || !('at' in made.when) || !first || !second || membersOf(topology).length === 0) return []
+  const { machine, unit } = made
+  const at = made.when.at + (first === 'start-unit' ? 0 : callTimeoutMs + below(2 * callTimeoutMs))
+  const delayMs = Math.max(LEAST_DELAY_MS, Math.floor(callTimeoutMs / 6))
+  const order = (verb: typeof first | typeof second, when: Step['when']): Step =>
+    verb === 'start-unit' ? { ...made, when } : { when, do: verb, machine, unit }
+  const others = firstFleetOf(topology).filter((id) => id !== machine)
+  return [
+    ...others
+      .slice(0, MOST_SLOW)
+      .map((other): Step => ({ when: { at }, do: 'slow-link', machine: other, delayMs, forMs: callTimeoutMs })),
+    ...(first === 'start-unit' ? [] : [order(first, { at })]),
+    order(second, { at: at + below(3 * delayMs) }),
   ]
 }
 

@@ -8,7 +8,7 @@ import { spare, sparing } from '../actions/set-max.ts'
 import { hasFleet, membersOf } from '../machine/topology.ts'
 import { afterBadRelease } from './bad-release-arbitrary.ts'
 import { below, inTurn, oneOf, scattered } from './chance.ts'
-import { changedWhileHeldUp, rebootedWhileHeldUp } from './held-up-arbitrary.ts'
+import { changedWhileHeldUp, rebootedWhileHeldUp, takenBackAtOnce } from './held-up-arbitrary.ts'
 import {
   askedElsewhere,
   askedTogether,
@@ -29,10 +29,12 @@ import { wrongClocks } from './wrong-clocks-arbitrary.ts'
  * In as many without units an operator reboots a machine by hand, or moves one that updates itself to another group, and in as many a
  * machine reboots twice while it gives its lock back. In a few of the others the store loses a member, a machine its power again and again,
  * one leaves for good and is not heard, one is replaced after a fallback, or one follows another channel for a while.
- * Some bad releases have a sequel. In one schedule of twice as many the clocks are wrong, in one a unit is asked about where nobody
- * has heard of it, in one a machine is back as it is given up, and in one a fault comes when all is well again.
+ * Some bad releases have a sequel. In one schedule of twice as many the clocks are wrong.
  */
 const EACH = 4
+
+/** Each is in one schedule of twice as many. */
+const UNIT_STORIES = [askedElsewhere, backAsGivenUp, outOfTheBlue, takenBackAtOnce]
 
 export function withLateChanges(schedule: Schedule): Schedule {
   const chance = scattered(schedule.seed)
@@ -53,7 +55,7 @@ export function withLateChanges(schedule: Schedule): Schedule {
     ...(below(EACH, chance, 50) === 0 ? recoversUnheard(schedule, chance) : []),
     // not beside `movedAndBack`: both publish the next version
     ...(below(2, chance, 60) === 0 && chance % EACH < 3 ? afterBadRelease(schedule, scattered(chance + 61)) : []),
-    ...([askedElsewhere, backAsGivenUp, outOfTheBlue][below(2 * EACH, chance, 64)]?.(schedule, chance) ?? []),
+    ...(UNIT_STORIES[below(2 * EACH, chance, 64)]?.(schedule, chance) ?? []),
     ...(below(2 * EACH, chance, 62) === 0 ? wrongClocks(schedule, scattered(chance + 63)) : []),
   ]
   return late.length === 0 ? schedule : { ...schedule, steps: [...schedule.steps, ...late] }
