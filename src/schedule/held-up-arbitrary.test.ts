@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals'
 import { QUICK } from '../machine/tuning.ts'
 import { cluster } from './arbitrary.ts'
 import { fleetTimes } from './fleet-arbitrary.ts'
-import { changedWhileHeldUp, rebootedWhileHeldUp } from './held-up-arbitrary.ts'
+import { changedWhileHeldUp, rebootedWhileHeldUp, takenBackAtOnce } from './held-up-arbitrary.ts'
 import type { Schedule } from './schedule.ts'
 
 const { machines } = cluster({ both: 3 })
@@ -22,6 +22,20 @@ test('a unit is changed while the writes of a machine are held up, and started a
     for (const step of steps) changes.add(step.do)
   }
   expect(changes).toEqual(new Set(['start-unit', 'stop-unit', 'unload-unit', 'destroy-unit']))
+})
+
+test('an order is taken back before the others, over their slow links, can have answered it', () => {
+  const orders = new Set<string>()
+  for (let chance = 0; chance < 50; chance++) {
+    const [one, other, ...asked] = takenBackAtOnce(schedule, chance)
+    expect([one, other]).toMatchObject(['m1', 'm2'].map((machine) => ({ do: 'slow-link', machine })))
+    const [from = NaN, last = NaN] = [one, asked.at(-1)].map((step) => (step && 'at' in step.when ? step.when.at : NaN))
+    expect(last - from).toBeLessThan(QUICK.callTimeoutMs / 2)
+    orders.add(asked.map((step) => step.do).join())
+  }
+  expect(orders).toEqual(
+    new Set(['destroy-unit', ...['unload', 'stop', 'destroy'].map((verb) => `${verb}-unit,start-unit`)]),
+  )
 })
 
 test('a machine gives its slot back late, and others of its group reboot meanwhile', () => {
