@@ -136,7 +136,7 @@ describe('minimise', () => {
     const drawn = alone([1, 2, 3, 4, 5].map((at) => ({ when: { at }, do: 'unlock', machine: 'm0' })))
     const stamp = { id: '', at: 0, source: 'conductor', seq: 0, does: '', why: '' }
     const history = () => [1, 3, 5].map((step) => ({ ...stamp, kind: 'step.skipped' as const, step }))
-    const { schedule } = minimise(drawn, () => true, { keepTopology: false, maxRuns: 1, history })
+    const { schedule } = minimise(drawn, () => true, { keepTopology: true, maxRuns: 1, history })
     expect(schedule.steps.map(({ when }) => when)).toEqual([{ at: 2 }, { at: 4 }])
   })
 

@@ -9,7 +9,7 @@ import { type Schedule, scheduleSchema } from '../../schedule/schedule.ts'
 import { dropMachines, otherPlaces, plainCluster, plainMachines, plainTuning } from './cluster.ts'
 import { expectingAs, plainFleet, plainUnits, unitsFirst, withoutZones } from './fleet.ts'
 import { dropCauses, dropSkipped } from './history.ts'
-import { otherKindsThen, otherReleases, otherSeeds } from './neighbours.ts'
+import { oneOrder, oneOutage, otherKindsThen, otherReleases, otherSeeds } from './neighbours.ts'
 import { Search } from './search.ts'
 import { FEW_STEPS, oneFault, otherInstants, otherSteps, plainestStory, smallStories } from './stories.ts'
 import { dropChunks, dropPairs, dropSingles, otherOrders, plainFields, plainKinds, plainPlaces } from './steps.ts'
@@ -83,7 +83,7 @@ export function minimise(
       plainKinds,
       plainPlaces,
     ],
-    [dropCauses, otherOrders, dropPairs, ...ofCluster(otherPlaces)],
+    [dropCauses, oneOrder, otherOrders, dropPairs, ...ofCluster(otherPlaces)],
   ]
   const getsFurther = (stage: readonly Pass[]): boolean => {
     const before = search.best
@@ -94,7 +94,7 @@ export function minimise(
   while (stages.some(getsFurther));
   if (!keepTopology && !search.spent) {
     smallStories(search, keepFiles)
-    const near = [otherReleases, otherKindsThen, otherSeeds].map((pass) => whereFew(pass, 2 * FEW_STEPS))
+    const near = [otherReleases, oneOutage, otherKindsThen, otherSeeds].map((pass) => whereFew(pass, 2 * FEW_STEPS))
     const last = [...near, oneFault, whereFew(otherInstants), whereFew(otherSteps)].map((pass) => [pass])
     while ([...stages, ...last].some(getsFurther));
   }

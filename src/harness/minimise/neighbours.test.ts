@@ -1,17 +1,21 @@
 import { describe, expect, test } from '@jest/globals'
+import type { Event } from '../../history/event.ts'
 import type { MachineSpec } from '../../machine/topology.ts'
-import { QUICK_UPDATES } from '../../machine/tuning.ts'
+import { QUICK, QUICK_UPDATES } from '../../machine/tuning.ts'
 import { cluster } from '../../schedule/arbitrary.ts'
+import { fleetTimes } from '../../schedule/fleet-arbitrary.ts'
 import type { Schedule, Step } from '../../schedule/schedule.ts'
+import { bringsUnit, PLAIN_FILE } from './fleet.ts'
 import { minimise } from './minimise.ts'
 
+const BARE = { seatrial: 'schedule', version: 1, seed: 0 } as const
 const PUBLISH: Step = { when: { at: 0 }, do: 'publish', version: '1.1.0', channel: 'alpha' }
 const HANG: Step = { when: { at: 0 }, do: 'hang', machine: 'm2', forMs: 1_000 }
 
 function smallest(machines: readonly Partial<MachineSpec>[], steps: Step[], fails: (each: Schedule) => boolean) {
   const plain = cluster({ both: machines.length }).machines
   const topology = { machines: plain.map((machine, index) => ({ ...machine, channel: 'alpha', ...machines[index] })) }
-  const drawn: Schedule = { seatrial: 'schedule', version: 1, seed: 0, topology, tuning: QUICK_UPDATES, steps }
+  const drawn: Schedule = { ...BARE, topology, tuning: QUICK_UPDATES, steps }
   expect(fails(drawn)).toBe(true)
   return minimise(drawn, fails, { keepTopology: false }).schedule
 }
@@ -30,6 +34,32 @@ describe('minimise changes two things at once:', () => {
         : each.topology.machines.length === 3 && has(each, 'hang'))
     const { topology, steps } = smallest([{}, {}, {}], [PUBLISH, policy, HANG], fails)
     expect([topology.machines.length, steps[0]]).toEqual([1, { ...PUBLISH, behaviour: 'corrupt' }])
+  })
+
+  test('one order for a unit in the place of two', () => {
+    const order = { when: { at: 0 }, machine: 'm0', unit: 'a.service' }
+    const steps: Step[] = [
+      { ...order, do: 'submit-unit', file: PLAIN_FILE },
+      { ...order, do: 'load-unit' },
+    ]
+    const machines = cluster({ both: 1 }).machines.map((spec) => ({ ...spec, fleet: { metadata: {} } }))
+    const fails = (each: Schedule) => each.steps.some(bringsUnit) && has(each, 'load-unit')
+    const drawn: Schedule = { ...BARE, topology: { machines }, tuning: fleetTimes(QUICK), steps }
+    expect(minimise(drawn, fails, { keepTopology: true }).schedule.steps).toEqual([{ ...steps[1], file: PLAIN_FILE }])
+  })
+
+  test('one fault in the place of steps that only took a machine down at that time', () => {
+    const steps = ['m0', 'm1'].map((machine): Step => ({ when: { at: 0 }, do: 'ask-reboot', machine }))
+    const history = [
+      { kind: 'phase', phase: 'storm', at: 1_000 },
+      { kind: 'machine.off', machine: 'm1', why: 'reboot', at: 8_777 },
+    ] as unknown as Event[]
+    const fails = (each: Schedule) =>
+      each.steps.filter((step) => step.do === 'ask-reboot').length === 2 ||
+      each.steps.some((step) => step.do === 'hang' && 'at' in step.when && step.when.at === 7_777)
+    const drawn: Schedule = { ...BARE, topology: cluster({ both: 3 }), tuning: QUICK, steps }
+    const { schedule } = minimise(drawn, fails, { keepTopology: false, history: () => history })
+    expect(schedule.steps).toMatchObject([{ do: 'hang', when: { at: 7_777 } }])
   })
 
   test('a setting from the beginning in the place of a step', () => {

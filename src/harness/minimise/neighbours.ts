@@ -5,6 +5,7 @@
 import { isFault, notApplicable } from '../../schedule/kinds.ts'
 import type { Operation, Schedule, Step } from '../../schedule/schedule.ts'
 import { onPlainClusters } from './cluster.ts'
+import { bringsUnit } from './fleet.ts'
 import { PLAIN_SEEDS, type Search } from './search.ts'
 import { anyOperation, failing, MOST_MACHINES, mostRuns } from './stories.ts'
 
@@ -35,6 +36,43 @@ export function otherKindsThen(search: Search): void {
     others.map((steps) => ({ ...best, steps })),
   )
 }
+
+/** So many of the last times at which a machine went off are looked at. */
+const MOST_OUTAGES = 3
+
+/** Where steps only brought it about that a machine went off at a certain time, one fault at that time may do for them all. */
+export function oneOutage(search: Search): void {
+  const { best, history } = search
+  if (best.steps.length < 2) return
+  const stormAt = history.find((event) => event.kind === 'phase' && event.phase === 'storm')?.at ?? 0
+  const outages = history.filter(({ kind }) => kind === 'machine.off').slice(-MOST_OUTAGES)
+  const faults = outages.flatMap(({ at }) =>
+    anyOperation(best).map((operation): Step => ({
+      when: { at: Math.max(0, Math.round(at - stormAt)) },
+      ...operation,
+    })),
+  )
+  trySimplest(
+    search,
+    faults.filter(isFault).map((fault) => ({ ...best, steps: [fault] })),
+  )
+}
+
+/** A unit that is brought by one order and given its state by a later one may have that state from the beginning. */
+export function oneOrder(search: Search): void {
+  const { best } = search
+  const others = best.steps.flatMap((first, index) =>
+    best.steps.flatMap((later, at) => {
+      if (!bringsUnit(first) || at <= index || !takesFile(later) || later.unit !== first.unit) return []
+      return [first, later].map(({ when }) =>
+        best.steps.with(index, { ...later, file: first.file, when }).toSpliced(at, 1),
+      )
+    }),
+  )
+  others.some((steps) => search.trySteps(steps))
+}
+
+const takesFile = (step: Step) => step.do === 'start-unit' || step.do === 'load-unit' || step.do === 'submit-unit'
 
 const neverMended = (operation: Operation): readonly Operation[] =>
   operation.do === 'power-cut' ? [{ do: operation.do, machine: operation.machine }] : []

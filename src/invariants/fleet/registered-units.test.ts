@@ -174,7 +174,12 @@ describe('acknowledged-kept', () => {
   ])('is violated by %s', (_, story, sentence) => breaks(story, 'acknowledged-kept', sentence))
 
   /** Its first step is told that all is well, after the platform has done this. */
-  function answered(verb: string, done: (story: FleetStory) => unknown, outcome = 'ok', detail = '204'): FleetStory {
+  function answered(
+    verb: string,
+    done: (story: FleetStory) => unknown,
+    outcome: 'ok' | 'fail' | 'unknown' = 'ok',
+    detail = '204',
+  ): FleetStory {
     const story = running().wait(1_000)
     const step = { when: { at: 0 }, do: verb, machine: 'm0', unit: DB }
     story.setting = { ...story.setting, steps: [step] } as typeof story.setting
