@@ -3,6 +3,8 @@
 
 import fc from 'fast-check'
 import type { Platform } from '../machine/platform.ts'
+import { hasFleet, hasUpdates } from '../machine/topology.ts'
+import { hasHours } from '../machine/window.ts'
 import { RandomStream } from '../runtime/random.ts'
 import { scheduleArbitrary, type ScheduleOptions } from '../schedule/arbitrary.ts'
 import type { Schedule } from '../schedule/schedule.ts'
@@ -37,8 +39,19 @@ export class Batches {
   }
 }
 
-/** Schedules without end: the same seed draws the same ones. */
-export function* drawn(options: DrawOptions, seed: number): Generator<Schedule, void, void> {
+/** Schedules without end: the same seed draws the same ones. With `plainFirst` the plainest of the first batch leads. */
+export function* drawn(
+  { plainFirst = false, ...options }: DrawOptions & { readonly plainFirst?: boolean },
+  seed: number,
+): Generator<Schedule, void, void> {
   const batches = new Batches(options, seed)
-  for (let index = 0; ; index++) yield* batches.at(index)
+  yield* plainFirst ? withPlainestFirst(batches.at(0)) : batches.at(0)
+  for (let index = 1; ; index++) yield* batches.at(index)
+}
+
+function withPlainestFirst(batch: readonly Schedule[]): readonly Schedule[] {
+  const extras = ({ topology }: Schedule): number =>
+    [hasFleet(topology), hasUpdates(topology), topology.machines.some(hasHours)].filter(Boolean).length
+  const first = batch.toSorted((a, b) => extras(a) - extras(b) || a.steps.length - b.steps.length).slice(0, 1)
+  return [...first, ...batch.filter((schedule) => !first.includes(schedule))]
 }

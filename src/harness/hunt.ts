@@ -10,6 +10,8 @@ export interface HuntOptions extends HunterOptions {
   readonly seed: number
   readonly maxRuns: number
   readonly maxMs: number
+  /** It begins with a schedule that is quick and likely to be decided: there may be time for no other. */
+  readonly plainFirst?: boolean
 }
 
 /** A bug that was found, and made small. */

@@ -79,6 +79,13 @@ describe('the time of the test', () => {
     expect(judged['no-crash']).toBeGreaterThan(0)
   }, 2_000)
 
+  test.each([1, 2, 3, 4, 5, 6, 7, 8])(
+    'may be enough for one schedule alone, which is decided (seed %i)',
+    async (seed) => {
+      expect(await expectTrial(reference).toHold({ runs: 1, seed, out })).toMatchObject({ runs: 1, undecided: 0 })
+    },
+  )
+
   test('is not up before it says what broke, however slow the machine is', async () => {
     const slowly: Invariant = {
       ...noReboots,

@@ -103,6 +103,7 @@ async function huntInTime(platform: Platform, options: ToHoldOptions, at: string
   const outcome = await inTurns(
     hunt({
       ...{ pace: 'quick', ...drawn, world: boundedSim, platform, clock: passedMs, seed, maxRuns: runs },
+      plainFirst: true,
       maxMs: HUNTING * limitMs,
       stop: () => passedMs() > SHRINKING * limitMs,
     }),
