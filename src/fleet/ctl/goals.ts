@@ -23,9 +23,13 @@ export const reports = (terminal: Terminal, unit: UnitName, state: TargetState):
   why: () => whyNotYet(terminal, unit),
 })
 
+/** A machine says "inactive" also before it has started a unit, and a busy one is slow to take that back. */
+const patienceMs = ({ systemdActiveState }: RemoteState): number =>
+  (systemdActiveState === 'failed' ? 1 : 5) * WINDOW_MS
+
 /**
  * Launched, and systemd says that it is active. Differs from fleetctl, which fails where that takes longer than 2 s: here
- * a unit that is still activating is waited for, and it is a failure when systemd had it dead for a whole window.
+ * a unit that is still activating is waited for, and it is a failure when systemd had it dead for too long.
  */
 export function runs(terminal: Terminal, unit: UnitName): Goal {
   let deadSince: number | undefined
@@ -40,7 +44,7 @@ export function runs(terminal: Terminal, unit: UnitName): Goal {
       const at = yield* now()
       if (state && isActive(state)) return yield* reached(terminal, unit, 'launched', found.machineID)
       deadSince = state && isDead(state) ? (deadSince ?? at) : undefined
-      if (!state || deadSince === undefined || at - deadSince < WINDOW_MS) return WAITING
+      if (!state || deadSince === undefined || at - deadSince < patienceMs(state)) return WAITING
       const where = idLegend(found.machineID)
       return { kind: 'never', why: `Unit ${unit} was launched on ${where}, but systemd reports it ${systemdOf(state)}` }
     },

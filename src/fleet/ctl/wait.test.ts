@@ -72,7 +72,7 @@ describe('waiting', () => {
   test.each([
     ['failed', 'exit-code'],
     ['inactive', 'dead'],
-  ])('a start that systemd has %s for a whole window is', (active, sub) => {
+  ])('a start that systemd has %s for too long is', (active, sub) => {
     const ctl = bench()
     ctl.fleet.systemd = () => ['loaded', active, sub]
     expect(ctl.run('start', ['hello'])).toBe(1)
@@ -80,10 +80,13 @@ describe('waiting', () => {
     expect(ctl.errors.at(-1)).toBe(`Unit hello.service was launched on 85c0c595..., ${why}`)
   })
 
-  test('what systemd said before is not taken for what became of it', () => {
+  test.each([
+    ['failed', 'exit-code', 1_500],
+    ['inactive', 'dead', 6_000],
+  ])('what systemd said before is not taken for what became of it: %s', (active, sub, forMs) => {
     const ctl = bench()
-    ctl.fleet.systemd = () => ['loaded', 'failed', 'exit-code']
-    ctl.fleet.later(1_500, () => {
+    ctl.fleet.systemd = () => ['loaded', active, sub]
+    ctl.fleet.later(forMs, () => {
       ctl.fleet.systemd = () => ['loaded', 'active', 'running']
       ctl.fleet.settle('hello.service')
     })
