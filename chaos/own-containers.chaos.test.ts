@@ -30,7 +30,7 @@ test('a cut loses a count, and the report names it', async () => {
   )
   expect(stderr).toBe('')
   expect(stdout).toMatch(
-    /^✘ VIOLATED {2}When a is cut off from b for 2s, eventually_agree ended with code 1: a has counted/,
+    /^✘ VIOLATED {2}When a is cut off from b for 4s, eventually_agree ended with code 1: a has counted/,
   )
   expect(status).toBe(1)
   expect(readFileSync(join(out, 'report.html'), 'utf8')).toContain('was not told')

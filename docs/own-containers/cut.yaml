@@ -1,6 +1,6 @@
 # What happens to them. `at` counts from when the workload begins.
 seatrial: container-schedule
 version: 1
-lasts: 4s
+lasts: 6s
 steps:
-  - { at: 1s, do: cut, service: a, peer: b, for: 2s }
+  - { at: 1s, do: cut, service: a, peer: b, for: 4s }
