@@ -4,7 +4,7 @@ import type { Outcome, Program } from '../../runtime/operation.ts'
 import type { FleetParts } from '../daemon.ts'
 import type { Snapshot } from '../snapshot.ts'
 import type { ApiRequest } from './message.ts'
-import { OUT_OF_TOUCH, Refused } from './refused.ts'
+import { NOT_MADE, OUT_OF_TOUCH, Refused } from './refused.ts'
 import type { ApiRules } from './rules.ts'
 
 export interface ApiCall {
@@ -40,6 +40,6 @@ export function known<T>(read: Outcome<T>): T {
  */
 export function written<T>(write: Outcome<T>): T {
   if (write.kind === 'ok') return write.value
-  if (write.kind === 'fail') throw new Refused(503, `${OUT_OF_TOUCH}: nothing was changed: ${write.reason}`)
+  if (write.kind === 'fail') throw new Refused(503, `${OUT_OF_TOUCH}: ${NOT_MADE}: ${write.reason}`)
   throw new Refused(503, `${OUT_OF_TOUCH}: it is not known whether the change was made: ${write.reason}`)
 }

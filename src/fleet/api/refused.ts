@@ -12,3 +12,6 @@ export class Refused extends Error {
 
 /** What every request is answered while the machine is not in touch with the registry. */
 export const OUT_OF_TOUCH = 'fleet server unable to communicate with etcd'
+
+/** What a 503 says where it is known that the change was not made: the status alone leaves that open. Clients may rely on the words. */
+export const NOT_MADE = 'nothing was changed'

@@ -22,7 +22,7 @@ import type { UnitOption } from '../unit-file/unit-file.ts'
 import { type ApiCall, latest, written } from './api-call.ts'
 import { readBody, requireJson } from './body.ts'
 import type { ApiReply } from './message.ts'
-import { Refused } from './refused.ts'
+import { NOT_MADE, Refused } from './refused.ts'
 import { unitInputSchema } from './schema.ts'
 import { unreadable } from './unit-view.ts'
 
@@ -46,7 +46,7 @@ export function* putUnit(call: ApiCall): Program<ApiReply> {
     const reply = yield* attempt(call, wish)
     if (reply !== undefined) return reply
   }
-  throw new Refused(503, `nothing was changed: ${wish.name} was changed by others all the while`)
+  throw new Refused(503, `${NOT_MADE}: ${wish.name} was changed by others all the while`)
 }
 
 /** @throws Refused 400, 413, 415 */

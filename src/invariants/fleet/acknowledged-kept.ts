@@ -1,3 +1,4 @@
+import { NOT_MADE } from '../../fleet/api/refused.ts'
 import type { Job } from '../../fleet/snapshot.ts'
 import { TARGET_STATES } from '../../fleet/unit.ts'
 import type { EventOf } from '../../history/event.ts'
@@ -17,7 +18,8 @@ interface Request {
 
 /**
  * Each change of a unit in the registry must come from exactly one request: one that was acknowledged at that revision, or
- * one whose answer was lost, which explains one change at most, and none if the operator was told that it was not made. Changes of the lock are judged by semaphore-consistent.
+ * one whose answer was lost, which explains one change at most, and none if the operator was told that it was not made.
+ * Changes of the lock are judged by semaphore-consistent.
  */
 export const acknowledgedKept: Invariant = {
   id: 'acknowledged-kept',
@@ -49,7 +51,7 @@ export const acknowledgedKept: Invariant = {
           continue
         }
         const became = job === undefined ? 'gone' : was === undefined ? 'made' : 'changed'
-        const refusal = acknowledged ? undefined : possible.map((each) => refusalOf(view, each))[0]
+        const refusal = !acknowledged && possible[0] && refusalOf(view, possible[0])
         const but = refusal
           ? `whoever had asked for that was told at ${clock(refusal.at)} that it was not`
           : 'nobody had asked for that'
@@ -75,13 +77,10 @@ const requestsOf = memoised((view): readonly Request[] => {
   }))
 })
 
-/** What fleet's API says beside the status 503, where it knows. */
-const NOT_MADE = 'nothing was changed'
-
 /** The answer that told an operator that this was not done; undefined: some step that it may be of was told no such thing. */
 function refusalOf(view: View, { asked }: Request): EventOf<'operator.answered'> | undefined {
-  const answers = eventsOf(view, 'step.applied')
-    .filter(({ step, at }) => view.expected.states.get(step)?.unit === asked.unit && at <= asked.at + CLOCK_SLACK_MS)
+  const answers = (stepsByUnit(view).get(asked.unit) ?? [])
+    .filter(({ at }) => at <= asked.at + CLOCK_SLACK_MS)
     .map(({ step }) => answersOf(view).get(step))
     // one that had no answer from the API may still reach it
     .filter((answer) => answer === undefined || !isFromApi(answer) || answer.at >= asked.at - CLOCK_SLACK_MS)
@@ -91,6 +90,10 @@ function refusalOf(view: View, { asked }: Request): EventOf<'operator.answered'>
 }
 
 const isFromApi = ({ detail }: EventOf<'operator.answered'>): boolean => /^\d{3}\b/.test(detail)
+
+const stepsByUnit = memoised((view) =>
+  Map.groupBy(eventsOf(view, 'step.applied'), ({ step }) => view.expected.states.get(step)?.unit),
+)
 
 const answersOf = memoised((view) => new Map(eventsOf(view, 'operator.answered').map((event) => [event.step, event])))
 
