@@ -18,6 +18,12 @@ export const channelSchema = z.string().max(100).regex(/^\S+$/, 'a channel: 1 to
 /** Releases of drawn schedules, the oldest first; machines are delivered with 1.0.0. As text the third comes before the second. */
 export const LADDER = ['1.1.0', '1.9.0', '1.10.0', '1.11.0', '2.0.0', '10.0.0'] as const
 
+/** The rung above those that were published, unless a schedule that left one out has it already. */
+export function nextVersion(published: readonly string[]): string | undefined {
+  const next = LADDER[new Set(published).size]
+  return next !== undefined && published.includes(next) ? undefined : next
+}
+
 /** Mostly the first ones: not every schedule publishes many. */
 export const drawnVersion: fc.Arbitrary<string> = fc.oneof(
   { weight: 3, arbitrary: fc.constant(LADDER[0]) },

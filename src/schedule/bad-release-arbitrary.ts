@@ -2,20 +2,20 @@
 // failure, and install into a slot that one has left behind. Faults that are drawn by themselves hit the first update, not this.
 
 import { endOf } from '../actions/publish.ts'
-import { LADDER } from '../actions/versions.ts'
+import { nextVersion } from '../actions/versions.ts'
 import { membersOf, updatersOf } from '../machine/topology.ts'
 import { numbersFrom } from './chance.ts'
+import { FEW_MACHINES } from './few-machines.ts'
 import type { Schedule, Step, When } from './schedule.ts'
 
 type Publish = Extract<Step, { readonly do: 'publish' }>
 
 const SERVER_FAULTS = ['down', 'hung', 'cut-off', 'unanswered', 'full'] as const
 const WRITES = ['slot.writing', 'slot.written', 'update.installed'] as const
-const MOST_MACHINES = 4
 
 /**
- * The update server or its store fails just as the first machine has to report the release. Or a sound one follows on the same way, and machines lose
- * their engine or their power while they install that.
+ * The update server or its store fails just as the first machine has to report the release. Or a sound one follows on the same way,
+ * and machines lose their engine or their power while they install that.
  * @param chance where the choices come from: the same number gives the same steps
  */
 export function afterBadRelease({ topology, tuning, steps }: Schedule, chance: number): readonly Step[] {
@@ -30,8 +30,8 @@ export function afterBadRelease({ topology, tuning, steps }: Schedule, chance: n
     const lasting = { when: ended(0), forMs: 1 + below(3 * callTimeoutMs) }
     return [how === 'full' ? { ...lasting, do: 'fill-store' } : { ...lasting, do: 'impair-updates', how }]
   }
-  const version = LADDER[new Set(published.map((step) => step.version)).size]
-  if (version === undefined || published.some((step) => step.version === version)) return []
+  const version = nextVersion(published.map((step) => step.version))
+  if (version === undefined) return []
   const way = steps
     .filter((step) => step.do === 'publish' || step.do === 'promote')
     .filter((step) => step.version === bad)
@@ -42,7 +42,7 @@ export function afterBadRelease({ topology, tuning, steps }: Schedule, chance: n
     channel,
   }))
   const hits = updatersOf(topology)
-    .slice(0, MOST_MACHINES)
+    .slice(0, FEW_MACHINES)
     .map((machine): Step => {
       const when = { on: WRITES[below(WRITES.length)] ?? 'slot.written', machine, nth: 2, plusMs: below(10) }
       const forMs = 1 + below(callTimeoutMs)

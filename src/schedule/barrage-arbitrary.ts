@@ -11,14 +11,12 @@ import { faults } from '../faults/index.ts'
 import { lostCalls } from '../faults/lose-answer.ts'
 import type { Setting } from '../machine/setting.ts'
 import { fleetOf, hasFleet, membersOf } from '../machine/topology.ts'
+import { FEW_MACHINES } from './few-machines.ts'
 import { movedTo } from './kinds.ts'
 import { delayed } from './releases-arbitrary.ts'
 import type { Operation, Step, TriggerEvent } from './schedule.ts'
 import { type Way, waysIn } from './ways.ts'
 import { busyMs, workloadArbitrary } from './workload-arbitrary.ts'
-
-/** Of a larger cluster no more machines are under fire. */
-const MOST_MACHINES = 4
 
 /** Undefined: no program of this cluster does anything that could be interrupted. */
 export function barrageArbitrary(setting: Setting, units: Units): fc.Arbitrary<readonly Step[]> | undefined {
@@ -47,7 +45,7 @@ export function barrageArbitrary(setting: Setting, units: Units): fc.Arbitrary<r
 }
 
 function onSomeMachines(way: Way): fc.Arbitrary<Way> {
-  const count = Math.min(way.machines.length, MOST_MACHINES)
+  const count = Math.min(way.machines.length, FEW_MACHINES)
   return fc
     .subarray([...way.machines], { minLength: count, maxLength: count })
     .map((machines) => ({ ...way, machines }))

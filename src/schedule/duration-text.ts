@@ -1,8 +1,10 @@
 // How long something takes, as people write it: `90s`, `2m`, `1 h 30 min`.
 
+export const DAY_MS = 86_400_000
+
 const UNITS: Readonly<Record<string, number>> = {
   ...{ ms: 1, s: 1_000, sec: 1_000, m: 60_000, min: 60_000 },
-  ...{ h: 3_600_000, d: 86_400_000 },
+  ...{ h: 3_600_000, d: DAY_MS },
 }
 
 /** In milliseconds; undefined: it is none, or none above 0. */

@@ -5,6 +5,7 @@ import { reboots } from '../actions/ask-reboot.ts'
 import { LEAST_DELAY_MS } from '../faults/slowed.ts'
 import { firstFleetOf, membersOf } from '../machine/topology.ts'
 import { numbersFrom } from './chance.ts'
+import { FEW_MACHINES } from './few-machines.ts'
 import type { Schedule, Step } from './schedule.ts'
 
 const CHANGES = ['start-unit', 'stop-unit', 'unload-unit', 'destroy-unit'] as const
@@ -48,9 +49,6 @@ const SECOND_THOUGHTS = [
   ['destroy-unit', 'start-unit'],
 ] as const
 
-/** Of a larger cluster no more machines are slow. */
-const MOST_SLOW = 4
-
 /**
  * An order is taken back at once, and all other machines have slow links: what they do about the first comes after the second, and none
  * of their calls is given up.
@@ -72,7 +70,7 @@ export function takenBackAtOnce(
   const others = firstFleetOf(topology).filter((id) => id !== machine)
   return [
     ...others
-      .slice(0, MOST_SLOW)
+      .slice(0, FEW_MACHINES)
       .map((other): Step => ({ when: { at }, do: 'slow-link', machine: other, delayMs, forMs: callTimeoutMs })),
     ...(first === 'start-unit' ? [] : [order(first, { at })]),
     order(second, { at: at + below(3 * delayMs) }),

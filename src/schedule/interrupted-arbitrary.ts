@@ -6,6 +6,7 @@ import fc from 'fast-check'
 import { lostCalls } from '../faults/lose-answer.ts'
 import type { Setting } from '../machine/setting.ts'
 import { membersOf, updatersOf } from '../machine/topology.ts'
+import { DAY_MS } from './duration-text.ts'
 import type { Operation, Step, When } from './schedule.ts'
 import { waysIn } from './ways.ts'
 
@@ -94,7 +95,5 @@ export const engineTrouble = ({
       if (how === 'crash-daemon') return { do: how, machine, daemon: 'update engine', forMs }
       return how === 'set-clock' ? { do: how, machine, skewMs: DAY_MS, forMs } : { do: how, machine, forMs }
     })
-
-const DAY_MS = 24 * 3_600_000
 
 const SERVER_TRIGGERS = ['rollout.granted', 'update.installed', 'boot.good', 'update.rolled-back'] as const

@@ -23,41 +23,65 @@ import type { Schedule, Step } from './schedule.ts'
 import { waysIn } from './ways.ts'
 import { wrongClocks } from './wrong-clocks-arbitrary.ts'
 
-/**
- * One schedule in so many has a lowered limit, or a disk that does not answer. Of those that run units one has a store that forgets,
- * one a store that dawdles, and one an order for all units at once.
- * In as many without units an operator reboots a machine by hand, or moves one that updates itself to another group, and in as many a
- * machine reboots twice while it gives its lock back. In a few of the others the store loses a member, a machine its power again and again,
- * one leaves for good and is not heard, one is replaced after a fallback, or one follows another channel for a while.
- * Some bad releases have a sequel. In one schedule of twice as many the clocks are wrong.
- */
-const EACH = 4
+/** The steps that it adds to a schedule: none where that has no cluster for it. */
+type Story = (schedule: Schedule, chance: number) => readonly Step[]
 
-/** Each is in one schedule of twice as many. */
-const UNIT_STORIES = [askedElsewhere, backAsGivenUp, outOfTheBlue, takenBackAtOnce]
+/** Whether a schedule gets the story. */
+type Share = (chance: number, schedule: Schedule) => boolean
+
+/** Schedules are dealt into so many lots. Two stories that have no lot in common never meet. */
+const LOTS = 16
+
+const lots =
+  (...some: readonly number[]): Share =>
+  (chance) =>
+    some.includes(chance % LOTS)
+
+/** A quarter of the lots. */
+const quarter = (which: number): Share => lots(which, which + 4, which + 8, which + 12)
+
+/** One schedule in so many, whatever its lot. Of those with one salt, `which` tells apart the ones that never meet. */
+const oneIn =
+  (many: number, salt: number, which = 0): Share =>
+  (chance) =>
+    below(many, chance, salt) === which
+
+const withoutUnits =
+  (share: Share): Share =>
+  (chance, schedule) =>
+    share(chance, schedule) && !hasFleet(schedule.topology)
+
+const STORIES: readonly (readonly [Story, Share])[] = [
+  [joined, () => true],
+  [lowered, quarter(0)],
+  [askedTogether, quarter(0)],
+  [diskInDoubt, quarter(0)],
+  [replacedAfterFallback, lots(1)],
+  [forgotten, quarter(1)],
+  [rebootedWhileHeldUp, withoutUnits(quarter(1))],
+  [regrouped, withoutUnits(lots(2, 10))],
+  [rebootedByHand, withoutUnits(lots(6, 14))],
+  [changedWhileHeldUp, quarter(2)],
+  [memberLost, lots(3)],
+  [powerFailsAgain, lots(7)],
+  [movedAndBack, lots(11, 15)],
+  [leavesUnheard, lots(3, 11)],
+  [recoversUnheard, oneIn(4, 50)],
+  [
+    (schedule, chance) => afterBadRelease(schedule, scattered(chance + 61)),
+    // not beside `movedAndBack`: both publish the next version
+    (chance, schedule) => oneIn(2, 60)(chance, schedule) && !quarter(3)(chance, schedule),
+  ],
+  [askedElsewhere, oneIn(8, 64, 0)],
+  [backAsGivenUp, oneIn(8, 64, 1)],
+  [outOfTheBlue, oneIn(8, 64, 2)],
+  [takenBackAtOnce, oneIn(8, 64, 3)],
+  [(schedule, chance) => wrongClocks(schedule, scattered(chance + 63)), oneIn(8, 62)],
+]
 
 export function withLateChanges(schedule: Schedule): Schedule {
   const chance = scattered(schedule.seed)
-  const late = [
-    ...joined(schedule, chance),
-    ...(chance % EACH === 0 ? lowered(schedule, chance) : []),
-    ...(chance % EACH === 0 ? askedTogether(schedule, chance) : []),
-    ...(chance % EACH === 0 ? diskInDoubt(schedule, chance) : []),
-    ...(chance % (4 * EACH) === 1 ? replacedAfterFallback(schedule, chance) : []),
-    ...(chance % EACH === 1 ? forgotten(schedule, chance) : []),
-    ...(chance % EACH === 1 && !hasFleet(schedule.topology) ? rebootedWhileHeldUp(schedule, chance) : []),
-    ...(chance % EACH === 2 && !hasFleet(schedule.topology) ? byOperators(schedule, chance) : []),
-    ...(chance % EACH === 2 ? changedWhileHeldUp(schedule, chance) : []),
-    ...(chance % (4 * EACH) === 3 ? memberLost(schedule, chance) : []),
-    ...(chance % (4 * EACH) === 7 ? powerFailsAgain(schedule, chance) : []),
-    ...(chance % EACH === 3 && chance % (4 * EACH) > 7 ? movedAndBack(schedule, chance) : []),
-    ...(chance % (2 * EACH) === 3 ? leavesUnheard(schedule, chance) : []),
-    ...(below(EACH, chance, 50) === 0 ? recoversUnheard(schedule, chance) : []),
-    // not beside `movedAndBack`: both publish the next version
-    ...(below(2, chance, 60) === 0 && chance % EACH < 3 ? afterBadRelease(schedule, scattered(chance + 61)) : []),
-    ...(UNIT_STORIES[below(2 * EACH, chance, 64)]?.(schedule, chance) ?? []),
-    ...(below(2 * EACH, chance, 62) === 0 ? wrongClocks(schedule, scattered(chance + 63)) : []),
-  ]
+  const late = STORIES.flatMap(([story, share]) => (share(chance, schedule) ? story(schedule, chance) : []))
   return late.length === 0 ? schedule : { ...schedule, steps: [...schedule.steps, ...late] }
 }
 
@@ -133,9 +157,6 @@ function recoversUnheard({ topology, tuning, steps }: Schedule, chance: number):
 /** So many members are a majority without one of them. */
 const LOSING_ONE = 3
 
-const byOperators = (schedule: Schedule, chance: number): readonly Step[] =>
-  chance % (2 * EACH) === 2 ? regrouped(schedule, chance) : rebootedByHand(schedule, chance)
-
 /** While a machine reboots under the lock of its group it is taken over into another one, where nobody reboots for now. */
 function regrouped({ topology, tuning }: Schedule, chance: number): readonly Step[] {
   const rebootable = reboots(topology)
@@ -165,7 +186,7 @@ function rebootedByHand({ topology, tuning: { callTimeoutMs } }: Schedule, chanc
   if (machine === undefined || membersOf(topology).length === 0) return []
   const plusMs = below(20, chance, 12)
   const byHand = { do: 'operator-reboot' as const, machine }
-  if (other === undefined || chance % (4 * EACH) === 6) {
+  if (other === undefined || chance % LOTS === 6) {
     const attempted = (ms: number) => ({ on: 'lock.attempt' as const, machine, plusMs: plusMs + ms })
     return [
       { when: { at: 0 }, ...byHand },

@@ -3,6 +3,7 @@
 import { LEAST_DELAY_MS } from '../faults/slowed.ts'
 import { firstFleetOf, membersOf } from '../machine/topology.ts'
 import { below, inTurn, oneOf } from './chance.ts'
+import { FEW_MACHINES } from './few-machines.ts'
 import type { Schedule, Step } from './schedule.ts'
 import { AT_ONCE_MS } from './unit-groups-arbitrary.ts'
 import { busyMs } from './workload-arbitrary.ts'
@@ -52,9 +53,6 @@ export function askedElsewhere({ topology, tuning, steps }: Schedule, chance: nu
   ]
 }
 
-/** Of a larger cluster no more machines lose calls. */
-const MOST_LOSSY = 4
-
 /**
  * A machine is back about when the others give it up, two leases after they heard of it last. Some of what they write by then is made
  * late.
@@ -75,7 +73,7 @@ export function backAsGivenUp(schedule: Schedule, chance: number): readonly Step
   }
   return [
     { when: { at }, do: 'cut', machine, direction: 'both', forMs },
-    ...others.slice(0, MOST_LOSSY).map((other) => ({ ...late, machine: other })),
+    ...others.slice(0, FEW_MACHINES).map((other) => ({ ...late, machine: other })),
   ]
 }
 
@@ -97,7 +95,8 @@ export function outOfTheBlue(schedule: Schedule, chance: number): readonly Step[
     { when, do: 'hang', machine, forMs },
     { when, do: 'kill-member', machine: member, forMs },
   ]
-  return inTurn(faults, chance, 80).slice(0, 1)
+  const fault = oneOf(faults, chance, 80)
+  return fault ? [fault] : []
 }
 
 /** So many units at most are named in one order. */

@@ -1,7 +1,7 @@
 // A machine follows another channel for a while, as people have one do to try a release. The update server then has two records of it,
 // and the one that was left may have a grant that nobody ends.
 
-import { LADDER } from '../actions/versions.ts'
+import { nextVersion } from '../actions/versions.ts'
 import { turnMs } from '../machine/tuning.ts'
 import { CHANNEL_ORDER } from '../updates/rollout/catalogue.ts'
 import { numbersFrom } from './chance.ts'
@@ -21,14 +21,11 @@ export function movedAndBack({ topology, tuning, steps }: Schedule, chance: numb
   const channel = own === 'alpha' ? CHANNEL_ORDER[1 + below(2)] : 'alpha'
   if (machine === undefined || own === undefined || on === undefined || channel === undefined) return []
   const after = (plusMs: number) => ({ on, machine, plusMs })
-  const published = new Set(steps.flatMap((step) => (step.do === 'publish' ? [step.version] : [])))
-  const version = LADDER[published.size]
+  const version = nextVersion(steps.flatMap((step) => (step.do === 'publish' ? [step.version] : [])))
   const leavesMs = below(20)
   return [
     { when: after(leavesMs), do: 'configure', machine, channel },
-    ...(version === undefined || published.has(version)
-      ? []
-      : [{ when: after(0), do: 'publish', version, channel: 'alpha' } satisfies Step]),
+    ...(version === undefined ? [] : [{ when: after(0), do: 'publish', version, channel: 'alpha' } satisfies Step]),
     ...(below(2) === 0
       ? []
       : [{ when: after(leavesMs + below(turnMs(tuning))), do: 'configure', machine, channel: own } satisfies Step]),

@@ -3,13 +3,13 @@
 
 import { readsCalendar } from '../faults/set-clock.ts'
 import { numbersFrom } from './chance.ts'
+import { DAY_MS } from './duration-text.ts'
+import { FEW_MACHINES } from './few-machines.ts'
 import type { Schedule, Step } from './schedule.ts'
 import { busyMs } from './workload-arbitrary.ts'
 
-const DAY_MS = 24 * 3_600_000
 /** The wrong zone, the wrong day, and clocks that stood still for long. */
 const SKEWS_MS = [DAY_MS / 4, 2 * DAY_MS, 40 * DAY_MS, 3_650 * DAY_MS]
-const MOST_MACHINES = 4
 
 /** @param chance where the choices come from: the same number gives the same steps */
 export function wrongClocks(schedule: Schedule, chance: number): readonly Step[] {
@@ -17,7 +17,7 @@ export function wrongClocks(schedule: Schedule, chance: number): readonly Step[]
   const below = numbersFrom(chance)
   const machines = schedule.topology.machines.filter((machine) => readsCalendar(machine) && machine.spare !== true)
   const { stormMs, callTimeoutMs } = schedule.tuning
-  return machines.slice(0, MOST_MACHINES).map(({ id: machine }) => ({
+  return machines.slice(0, FEW_MACHINES).map(({ id: machine }) => ({
     when: { at: 0 },
     ...{ do: 'set-clock', machine, skewMs: (below(3) === 0 ? -1 : 1) * (SKEWS_MS[below(SKEWS_MS.length)] ?? DAY_MS) },
     forMs: callTimeoutMs + below(Math.min(busyMs(schedule), Math.floor(stormMs / 2))),

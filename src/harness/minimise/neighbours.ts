@@ -46,8 +46,9 @@ export function oneOutage(search: Search): void {
   if (best.steps.length < 2) return
   const stormAt = history.find((event) => event.kind === 'phase' && event.phase === 'storm')?.at ?? 0
   const outages = history.filter(({ kind }) => kind === 'machine.off').slice(-MOST_OUTAGES)
+  const operations = anyOperation(best)
   const faults = outages.flatMap(({ at }) =>
-    anyOperation(best).map((operation): Step => ({
+    operations.map((operation): Step => ({
       when: { at: Math.max(0, Math.round(at - stormAt)) },
       ...operation,
     })),
