@@ -1,7 +1,9 @@
 // Events of one kind, grouped by what they are about and searchable by time, for judges that often ask what came before or
 // after.
 
+import { MACHINES, presenceKey } from '../../fleet/registry/keys.ts'
 import type { EventOf, FactKind, MachineId } from '../../history/event.ts'
+import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
 import { eventsOf } from '../history/kinds.ts'
 import { memoised } from '../history/memo.ts'
 import { fleetIdOf } from './registry-history.ts'
@@ -45,3 +47,14 @@ export const claimsOn = timelinesOf('unit.claimed', placeOf)
 export const fencedOf = timelinesOf('fleet.fenced', ({ machine }) => machine)
 export const joinedOf = timelinesOf('fleet.joined', ({ machine }) => machine)
 export const offOf = timelinesOf('machine.off', byFleetId)
+
+const putsOf = timelinesOf('store.put', ({ key }) => (key.startsWith(MACHINES) ? key : undefined))
+
+/**
+ * When the store got the presence with which the machine had joined last by then. It has heard of all that was before, since it knows
+ * itself to be there; not so of what came while the answer was on its way.
+ */
+export function registeredAt(view: View, id: MachineId, until: number): number | undefined {
+  const joined = joinedOf(view, id).lastUntil(until)?.at
+  return joined && (putsOf(view, presenceKey(id)).lastUntil(joined + CLOCK_SLACK_MS)?.at ?? joined)
+}

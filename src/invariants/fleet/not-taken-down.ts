@@ -1,7 +1,7 @@
 import { desiredOn } from '../../fleet/placement/desired.ts'
 import { onCall } from '../../fleet/placement/ties.ts'
 import type { Snapshot } from '../../fleet/snapshot.ts'
-import { claimsOn, fencedOf, joinedOf, placeOf } from './by-subject.ts'
+import { claimsOn, fencedOf, placeOf, registeredAt } from './by-subject.ts'
 import { goesDown } from './going-down.ts'
 import { CLOCK_SLACK_MS, heardBy } from '../history/clock-slack.ts'
 import { held, type Invariant, violated } from '../invariant.ts'
@@ -51,7 +51,7 @@ function holdsClaim(view: View, stop: Stop): boolean {
 }
 
 /** When the machine's fleet joined last before this process came up. */
-const joinedAt = (view: View, { up, machine }: Stop): number => joinedOf(view, machine).lastUntil(up.at)?.at ?? 0
+const joinedAt = (view: View, { up, machine }: Stop): number => registeredAt(view, machine, up.at) ?? 0
 
 /** What was in force when the machine joined, and what has been said since. */
 const versionsBetween = (view: View, from: number, until: number): RegistryVersions =>

@@ -12,7 +12,7 @@ import { eventsAmong } from '../history/kinds.ts'
 import { toldBy } from '../history/told-by.ts'
 import type { View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
-import { joinedOf, type OfUnit, placeByFleetId, placeOf, timelinesOf } from './by-subject.ts'
+import { type OfUnit, placeByFleetId, placeOf, registeredAt, timelinesOf } from './by-subject.ts'
 import { copiesAt } from './copies.ts'
 import { hasPlaceFor, isPlain, isToHavePlace } from './places.ts'
 import { fleetIdOf, registryAsOf, registryDuring, sharesId } from './registry-history.ts'
@@ -86,8 +86,7 @@ function notBack(view: View, { good }: Boot): Missing | undefined {
   const reboot = view.reboots.find(({ ended }) => ended === good)
   if (reboot === undefined) return undefined
   const id = fleetIdOf(view, good.machine) ?? ''
-  // it has heard of all that was before it joined, since it knows itself to be there
-  const during = registryDuring(view, joinedOf(view, id).lastUntil(good.at)?.at ?? good.at, good.at)
+  const during = registryDuring(view, registeredAt(view, id, good.at) ?? good.at, good.at)
   for (const { up } of copiesAt(view, good.machine).around(reboot.started.at)) {
     const absence = { up, id, from: reboot.started.at, until: good.at, during }
     const lacks = withoutMachine(view, absence) ?? notServing(view, absence)
