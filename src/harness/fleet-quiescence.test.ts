@@ -7,6 +7,7 @@ import { FleetQuiescence } from './fleet-quiescence.ts'
 import { FleetStory, GLOBAL, PLAIN, service } from '../invariants/fleet/fleet-story-fixture.ts'
 
 const DB = 'db.service'
+const LOGGER = 'logger.service'
 const created = (targetState?: 'loaded' | 'inactive') => new FleetStory().create(DB, PLAIN, targetState)
 const running = () => created().run(DB, 'm0')
 
@@ -25,8 +26,16 @@ function pendingWork({ setting, events }: FleetStory, ...lost: readonly string[]
 }
 
 const logger = (...machines: readonly string[]) => {
-  const story = new FleetStory().create('logger.service', GLOBAL)
-  for (const machine of machines) story.runGlobal('logger.service', machine)
+  const story = new FleetStory().create(LOGGER, GLOBAL)
+  for (const machine of machines) story.runGlobal(LOGGER, machine)
+  return story
+}
+
+/** All three machines stop the logger. */
+function ended(story: FleetStory): FleetStory {
+  for (const machine of ['m0', 'm1', 'm2']) {
+    story.shows(LOGGER, machine, 'deactivating', 'stop-sigterm').down(LOGGER, machine).load(LOGGER, machine)
+  }
   return story
 }
 
@@ -128,16 +137,30 @@ describe('units are at rest', () => {
       'db.service was killed on m0, and not started again',
     ],
     [
+      'before a global unit that was stopped and started has run again',
+      ended(logger('m0', 'm1', 'm2').set(LOGGER, 'loaded'))
+        .set(LOGGER, 'launched')
+        .runGlobal(LOGGER, 'm0')
+        .runGlobal(LOGGER, 'm2'),
+      'logger.service was stopped on m1, and not started again',
+    ],
+    [
+      'before one that was started while it stopped, and has kept its claim, has run again',
+      running()
+        .set(DB, 'loaded')
+        .shows(DB, 'm0', 'deactivating', 'stop-sigterm')
+        .set(DB, 'launched')
+        .down(DB, 'm0')
+        .load(DB, 'm0'),
+      'db.service was stopped on m0, and not started again',
+    ],
+    [
       'before a machine that came back soon has run its unit again',
       running().off('m0', 'power-cut').back('m0').load(DB, 'm0'),
       'db.service was never started on m0',
     ],
     ['before a machine has a global unit', logger('m0', 'm2'), 'logger.service is not loaded on m1'],
-    [
-      'before a global unit has run',
-      logger('m0', 'm2').load('logger.service', 'm1'),
-      'logger.service was never started on m1',
-    ],
+    ['before a global unit has run', logger('m0', 'm2').load(LOGGER, 'm1'), 'logger.service was never started on m1'],
     [
       'before one that is to be loaded has stopped',
       running().set(DB, 'loaded'),
@@ -190,6 +213,24 @@ describe('units are at rest', () => {
   })
 })
 
+describe('a unit that was stopped and started', () => {
+  const stoppedOnOrder = (text: string) =>
+    new FleetStory()
+      .create(DB, text)
+      .run(DB, 'm0')
+      .set(DB, 'loaded')
+      .shows(DB, 'm0', 'deactivating', 'stop-sigterm')
+      .down(DB, 'm0')
+      .load(DB, 'm0')
+      .set(DB, 'launched')
+
+  test('may end by itself once it has run again', () =>
+    expect(pendingWork(stoppedOnOrder(PLAIN).starts(DB, 'm0').down(DB, 'm0').load(DB, 'm0'))).toBeUndefined())
+
+  test('is not waited for where systemd may have stopped it with another', () =>
+    expect(pendingWork(stoppedOnOrder(`[Unit]\nPartOf=a.service\n\n${PLAIN}`))).toBeUndefined())
+})
+
 describe('a machine that never comes back', () => {
   test('is not waited for, once it has left the registry', () => {
     const story = running().lead('m1').off('m2', 'power-cut')
@@ -228,7 +269,7 @@ test('as long as something is to happen on one machine, the others are not looke
 
 test.each<[string, FleetStory]>([
   ['starts on one machine, and again after a failure', startedAgain()],
-  ['runs on each machine', logger('m0', 'm1', 'm2').down('logger.service', 'm1')],
+  ['runs on each machine', logger('m0', 'm1', 'm2').down(LOGGER, 'm1')],
   ['moves when its machine is gone', running().off('m0', 'power-cut').expire('m0', DB).lead('m1').run(DB, 'm1')],
 ])('one that is asked after each event knows what one knows that is asked once: a unit %s', (_, story) => {
   const { setting, events } = story

@@ -6,7 +6,7 @@ import { claimsOf } from '../../fleet/placement/claims-of.ts'
 import { concernedBy } from '../../fleet/placement/concerns.ts'
 import { Planner } from '../../fleet/placement/planner.ts'
 import { desiredOn, type DesiredUnit } from '../../fleet/placement/desired.ts'
-import { lacksUnit, onCall } from '../../fleet/placement/ties.ts'
+import { lacksUnit, onCall, tiesOf } from '../../fleet/placement/ties.ts'
 import { parseKey } from '../../fleet/registry/parse-key.ts'
 import { RegistryReplay } from '../../fleet/registry/replay.ts'
 import type { Snapshot } from '../../fleet/snapshot.ts'
@@ -105,6 +105,7 @@ export class FleetState {
     this.#toldOf(subject && 'machine' in subject ? subject.machine : undefined)
     if (subject?.kind === 'presence') this.#registered(subject.machine)
     if (subject?.kind === 'state') this.#records.see(event, subject)
+    else if (subject?.kind === 'job' && subject.part === 'target-state') this.#processes.targeted(event, subject.name)
     else if (subject?.kind === 'job' && subject.part === 'job-state') {
       for (const id of this.#processes.claimed(event, subject.name)) this.#atRest.delete(id)
     }
@@ -268,8 +269,12 @@ export class FleetState {
     if (lacks) return undefined // systemd starts it only where the others are
     if (isAtRest(state) && this.#processes.isFenced(id, name))
       return `${name} was killed on ${id}, and not started again`
-    if (!REFUSED.has(state.load) && isAtRest(state) && !this.#processes.hasRun(id, name) && !this.#wasRefused(state))
-      return `${name} was never started on ${id}`
+    if (!REFUSED.has(state.load) && isAtRest(state) && !this.#wasRefused(state)) {
+      if (!this.#processes.hasRun(id, name)) return `${name} was never started on ${id}`
+      // one that follows another may have been stopped with that, and its machine never heard of the order
+      if (this.#processes.wasStopped(id, name) && tiesOf(unit).follows.length === 0)
+        return `${name} was stopped on ${id}, and not started again`
+    }
     return isRunning(state) && !this.#processes.runs(id, name)
       ? `${name} is said to run on ${id}, and does not`
       : undefined

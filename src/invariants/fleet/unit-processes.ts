@@ -21,6 +21,10 @@ export class UnitProcesses {
   readonly #tried = new Map<string, Set<MachineId>>()
   /** Units that a machine's fence killed, and that nobody has tried to start there since. */
   readonly #fenced = new Map<MachineId, Set<string>>()
+  /** Units whose target state is not launched. */
+  readonly #recalled = new Set<string>()
+  /** By unit, the ids of the machines that stopped it while it was recalled, and have not tried to start it since. */
+  readonly #stopped = new Map<string, Set<MachineId>>()
   /** By id, the machine that joined under it last. What its twin goes through changes nothing. */
   readonly #joined = new Map<MachineId, MachineId>()
 
@@ -51,7 +55,7 @@ export class UnitProcesses {
       case 'machine.off': {
         const id = this.#idOf(event.machine)
         if (id !== undefined && (this.#joined.get(id) ?? event.machine) === event.machine) {
-          for (const tried of this.#tried.values()) tried.delete(id)
+          for (const ids of [...this.#tried.values(), ...this.#stopped.values()]) ids.delete(id)
           this.#fenced.delete(id)
         }
         return this.#running.get(id)?.delete(event.machine) === true
@@ -68,12 +72,25 @@ export class UnitProcesses {
         this.#hasTried(event.unit, this.#idOf(event.machine), event.result === KILLED)
         return true
       case 'unit.state':
-        if (event.load === 'not-found') this.#tried.get(event.unit)?.delete(event.machine)
-        else if (event.active === 'failed') this.#hasTried(event.unit, event.machine, true)
+        this.#shown(event)
         return true
       default:
         return false
     }
+  }
+
+  #shown({ unit, machine: id, load, active }: EventOf<'unit.state'>): void {
+    if (load === 'not-found') this.#tried.get(unit)?.delete(id)
+    else if (active === 'failed') this.#hasTried(unit, id, true)
+    else if (active === 'deactivating' && this.#recalled.has(unit) && this.runs(id, unit)) {
+      this.#stopped.set(unit, (this.#stopped.get(unit) ?? new Set()).add(id))
+    }
+  }
+
+  /** The target state of a unit was written, or is gone with it. */
+  targeted(event: EventOf<'store.put' | 'store.deleted'>, unit: string): void {
+    if (event.kind === 'store.put' && event.value === 'launched') this.#recalled.delete(unit)
+    else this.#recalled.add(unit)
   }
 
   /**
@@ -121,10 +138,17 @@ export class UnitProcesses {
     return this.#fenced.get(id)?.has(unit) === true
   }
 
+  /** Whether an order ended its last run there. It is at rest then like one that has done its work, and has not done it. */
+  wasStopped(id: MachineId, unit: string): boolean {
+    return this.#stopped.get(unit)?.has(id) === true
+  }
+
   /** @param mayBeFence it may have been the fence that ended it, and not a try to start it */
   #hasTried(unit: string, id: MachineId | undefined, mayBeFence = false): void {
     if (id === undefined) return
     this.#tried.set(unit, (this.#tried.get(unit) ?? new Set()).add(id))
-    if (!mayBeFence) this.#fenced.get(id)?.delete(unit)
+    if (mayBeFence) return
+    this.#fenced.get(id)?.delete(unit)
+    this.#stopped.get(unit)?.delete(id)
   }
 }
