@@ -101,6 +101,21 @@ const behindAsMade: Situation = (one) =>
       some('start-unit', (made) => since(made).join() === since(step).join())(one),
   )
 
+/** The one step begins while the other is in force. */
+function isWithin(step: Step, fault: Step): boolean {
+  const [[event, at], [of, from]] = [since(step), since(fault)]
+  return event === of && from <= at && 'forMs' in fault && at < from + (fault.forMs ?? Infinity)
+}
+
+const restartedWhileCut: Situation = (one) =>
+  some('cut', (cut) => some('crash-daemon', (crash) => crash.machine === cut.machine && isWithin(crash, cut))(one))(one)
+
+const exchangedUnheard: Situation = (one) =>
+  some('crash-daemon', (crash) => {
+    const meanwhile = { ...one, steps: one.steps.filter((step) => isWithin(step, crash)) }
+    return some('destroy-unit')(meanwhile) && some('start-unit')(meanwhile)
+  })(one)
+
 const ANY: Situations = {
   'more than eight machines': [1, ({ topology }) => topology.machines.length > 8],
   'a reboot window': [30, ({ topology }) => topology.machines.some(({ window }) => window !== undefined)],
@@ -162,6 +177,12 @@ const FLEET: Situations = {
   'a machine that joins later': [10, some('add-machine')],
   'a store that forgets what a machine has not heard': [10, forgottenMeanwhile],
   'a machine that is back as it is given up': [8, backAsGivenUp],
+  'a daemon that starts anew while its machine is cut off': [3, restartedWhileCut],
+  'one unit that goes and one that comes while a daemon is away': [2, exchangedUnheard],
+  'two instances whose one file asks for different machines': [
+    1,
+    (one) => ['a', 'b'].every((zone) => some('start-unit', ({ unit }) => unit === `pinned@${zone}.service`)(one)),
+  ],
   'a member that is behind as a unit is made': [4, behindAsMade],
   'a short fault long after all else': [
     8,

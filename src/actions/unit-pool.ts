@@ -18,6 +18,8 @@ export interface UnitPool {
   readonly conflicting?: fc.Arbitrary<readonly [DrawnUnit, DrawnUnit]>
   /** A unit, and one that has systemd start it. Absent: there are none. */
   readonly needing?: fc.Arbitrary<readonly [DrawnUnit, DrawnUnit]>
+  /** Two instances of one template, whose file is the same and may mean something else for each. Absent: there are none. */
+  readonly siblings?: fc.Arbitrary<readonly [DrawnUnit, DrawnUnit]>
   /** One that every machine runs. Absent: there is none. */
   readonly everywhere?: DrawnUnit
 }
@@ -34,6 +36,7 @@ export const SAMPLE_UNITS: Units = {
     changed: changedUnit(topology),
     conflicting: conflictingUnits,
     ...needingAmong(everyUnit(topology)),
+    ...siblingsAmong(everyUnit(topology)),
     everywhere: GLOBAL_UNIT,
   }),
   metadata: new Map(),
@@ -70,6 +73,7 @@ function poolOf(units: readonly DrawnUnit[]): UnitPool {
         .map(([one, on]) => [units[one], units[(one + on) % units.length]] as [DrawnUnit, DrawnUnit]),
     }),
     ...needingAmong(units),
+    ...siblingsAmong(units),
     ...(everywhere && { everywhere }),
   }
 }
@@ -81,6 +85,23 @@ function needingAmong(units: readonly DrawnUnit[]): Pick<UnitPool, 'needing'> {
   })
   return pairs.length === 0 ? {} : { needing: fc.constantFrom(...pairs) }
 }
+
+/** Each template as often as any other, however many instances it has. */
+function siblingsAmong(units: readonly DrawnUnit[]): Pick<UnitPool, 'siblings'> {
+  const instances = units.filter(({ name }) => nameInfo(name)?.kind === 'instance')
+  const families = [...Map.groupBy(instances, ({ name }) => templateOf(name)).values()]
+  const pairs = families.flatMap(([one, other]) => (one && other ? [[one, other] as const, [other, one] as const] : []))
+  return pairs.length === 0 ? {} : { siblings: fc.constantFrom(...pairs) }
+}
+
+/** Two units that have to do with each other, or two files of one. */
+export const relatedIn = ({ conflicting, changed, needing, siblings }: UnitPool) =>
+  fc.oneof(
+    { weight: 2, arbitrary: changed },
+    ...(conflicting ? [{ weight: 4, arbitrary: conflicting }] : []),
+    ...(needing ? [{ weight: 2, arbitrary: needing }] : []),
+    ...(siblings ? [{ weight: 1, arbitrary: siblings }] : []),
+  )
 
 /** The next version of a unit's file: systemd and fleet pass over a section that begins with X-. */
 const otherwise = ({ name, text }: DrawnUnit): DrawnUnit => ({

@@ -40,6 +40,9 @@ export const GLOBAL_UNIT = runs('logger.service', 'Global=true')
 /** Long enough for a unit that it conflicts with to be started meanwhile. */
 const stopsSlowly = (unit: DrawnUnit): DrawnUnit => ({ ...unit, text: unit.text.replace(APP, `${APP} --stop-ms 300`) })
 
+/** It runs on until systemd kills it: long enough for all that others do meanwhile, a new engine's first steps too. */
+const stopsLast = (unit: DrawnUnit): DrawnUnit => ({ ...unit, text: unit.text.replace(APP, `${APP} --ignore-term`) })
+
 /** What a key of metadata may say; `nowhere` is said by no machine. */
 export const ZONES = ['a', 'b', 'nowhere'] as const
 
@@ -75,7 +78,7 @@ function unitsFor(topology: Topology): readonly DrawnUnit[] {
 const OTHERWISE: readonly ((unit: DrawnUnit) => DrawnUnit)[] = [
   stopsSlowly,
   (unit) => ({ ...unit, text: unit.text.replace(APP, `${APP} --exit 1`) }),
-  (unit) => ({ ...unit, text: unit.text.replace(APP, `${APP} --ignore-term`) }),
+  stopsLast,
   (unit) => ({
     ...unit,
     text: unit.text
@@ -121,7 +124,7 @@ const changed = (units: fc.Arbitrary<DrawnUnit>): fc.Arbitrary<readonly [DrawnUn
 export const changedUnit = (topology: Topology): fc.Arbitrary<readonly [DrawnUnit, DrawnUnit]> =>
   changed(fc.constantFrom(...unitsFor(topology)))
 
-/** Two units that conflict. Most pairs have to be in one zone, which may be a single machine. */
+/** Two units that conflict. Most pairs have to be in one zone, which may be a single machine. The first may be slow to go. */
 export const conflictingUnits: fc.Arbitrary<readonly [DrawnUnit, DrawnUnit]> = fc
   .record({
     units: fc.constantFrom(
@@ -131,11 +134,13 @@ export const conflictingUnits: fc.Arbitrary<readonly [DrawnUnit, DrawnUnit]> = f
       [LONER, app(1)] as const,
     ),
     turned: fc.boolean(),
+    lingers: fc.constantFrom(false, false, true),
     zone: fc.option(fc.constantFrom('a', 'b')),
   })
-  .map(({ units: [one, other], turned, zone }) => {
+  .map(({ units: [one, other], turned, lingers, zone }) => {
     const kept = (unit: DrawnUnit): DrawnUnit => (zone === null || unit === HEIR ? unit : inZone(unit, zone))
-    return turned ? [kept(other), kept(one)] : [kept(one), kept(other)]
+    const [first, second] = turned ? [other, one] : [one, other]
+    return [lingers ? stopsLast(kept(first)) : kept(first), kept(second)]
   })
 
 const inZone = ({ name, text }: DrawnUnit, zone: string): DrawnUnit => ({

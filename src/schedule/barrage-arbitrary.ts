@@ -15,7 +15,7 @@ import { FEW_MACHINES } from './few-machines.ts'
 import { movedTo } from './kinds.ts'
 import { delayed } from './releases-arbitrary.ts'
 import type { Operation, Step, TriggerEvent } from './schedule.ts'
-import { type Way, waysIn } from './ways.ts'
+import { RESTART_MS, type Way, waysIn } from './ways.ts'
 import { busyMs, workloadArbitrary } from './workload-arbitrary.ts'
 
 /** Undefined: no program of this cluster does anything that could be interrupted. */
@@ -96,9 +96,6 @@ function lossyLinks(setting: Setting, { machines, calls }: Way): fc.Arbitrary<re
     ),
   )
 }
-
-/** systemd starts a program again so soon, unless its unit says otherwise. */
-const RESTART_MS = 100
 
 /** One kind of trouble: mostly what stops the program or what it calls, else any fault. `hits` moves it to its machine. */
 function troubles(

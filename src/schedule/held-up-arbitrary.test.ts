@@ -25,16 +25,19 @@ test('a unit is changed while the writes of a machine are held up, and started a
 })
 
 test('an order is taken back before the others, over their slow links, can have answered it', () => {
-  const orders = new Set<string>()
+  const [orders, slowed] = [new Set<string>(), new Set<string>()]
   for (let chance = 0; chance < 50; chance++) {
-    const [one, other, ...asked] = takenBackAtOnce(schedule, chance)
-    expect([one, other]).toMatchObject(['m1', 'm2'].map((machine) => ({ do: 'slow-link', machine })))
+    const steps = takenBackAtOnce(schedule, chance)
+    const slow = steps.filter((step) => step.do === 'slow-link')
+    const [one, asked] = [slow[0], steps.slice(slow.length)]
+    slowed.add(slow.map(({ machine }) => machine).join())
     const [from = NaN, last = NaN] = [one, asked.at(-1)].map((step) => (step && 'at' in step.when ? step.when.at : NaN))
     expect(last - from).toBeLessThan(QUICK.callTimeoutMs / 2)
     orders.add(asked.map((step) => step.do).join())
   }
+  expect(slowed).toEqual(new Set(['m1', 'm1,m2']))
   expect(orders).toEqual(
-    new Set(['destroy-unit', ...['unload', 'stop', 'destroy'].map((verb) => `${verb}-unit,start-unit`)]),
+    new Set(['destroy-unit', 'unload-unit', ...['unload', 'stop', 'destroy'].map((verb) => `${verb}-unit,start-unit`)]),
   )
 })
 

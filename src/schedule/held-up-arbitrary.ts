@@ -44,13 +44,14 @@ export function changedWhileHeldUp(
 /** What an operator asks for, and what a moment later. */
 const SECOND_THOUGHTS = [
   ['start-unit', 'destroy-unit'],
+  ['start-unit', 'unload-unit'],
   ['unload-unit', 'start-unit'],
   ['stop-unit', 'start-unit'],
   ['destroy-unit', 'start-unit'],
 ] as const
 
 /**
- * An order is taken back at once, and all other machines have slow links: what they do about the first comes after the second, and none
+ * An order is taken back at once, and other machines have slow links, one or all: what they do about the first comes after the second, and none
  * of their calls is given up.
  * @param chance as above
  */
@@ -70,7 +71,7 @@ export function takenBackAtOnce(
   const others = firstFleetOf(topology).filter((id) => id !== machine)
   return [
     ...others
-      .slice(0, FEW_MACHINES)
+      .slice(0, below(2) === 0 ? 1 : FEW_MACHINES)
       .map((other): Step => ({ when: { at }, do: 'slow-link', machine: other, delayMs, forMs: callTimeoutMs })),
     ...(first === 'start-unit' ? [] : [order(first, { at })]),
     order(second, { at: at + below(3 * delayMs) }),

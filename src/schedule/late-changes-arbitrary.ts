@@ -19,8 +19,9 @@ import {
 } from './late-units-arbitrary.ts'
 import { diskInDoubt, powerFailsAgain, replacedAfterFallback } from './late-updates-arbitrary.ts'
 import { movedAndBack } from './other-channel-arbitrary.ts'
+import { delayed } from './releases-arbitrary.ts'
 import type { Schedule, Step } from './schedule.ts'
-import { waysIn } from './ways.ts'
+import { RESTART_MS, waysIn } from './ways.ts'
 import { wrongClocks } from './wrong-clocks-arbitrary.ts'
 
 /** The steps that it adds to a schedule: none where that has no cluster for it. */
@@ -67,6 +68,7 @@ const STORIES: readonly (readonly [Story, Share])[] = [
   [movedAndBack, lots(11, 15)],
   [leavesUnheard, lots(3, 11)],
   [recoversUnheard, oneIn(4, 50)],
+  [restartedMeanwhile, oneIn(4, 50, 1)],
   [
     (schedule, chance) => afterBadRelease(schedule, scattered(chance + 61)),
     // not beside `movedAndBack`: both publish the next version
@@ -152,6 +154,23 @@ function recoversUnheard({ topology, tuning, steps }: Schedule, chance: number):
   if (calls === undefined) return []
   const lost = { calls, applied: below(2, chance, 53) === 0, oneIn: 2 }
   return [{ when, do: 'lose-answer', machine, ...lost, forMs: forMs + tuning.callTimeoutMs }]
+}
+
+/** The other way round: early in the longest trouble that a machine has with its calls, a daemon starts anew and knows nothing yet. */
+function restartedMeanwhile({ topology, tuning, steps }: Schedule, chance: number): readonly Step[] {
+  const [trouble] = steps
+    .filter((step) => step.do === 'cut' || step.do === 'slow-link' || step.do === 'lose-answer')
+    .toSorted((one, other) => other.forMs - one.forMs)
+  if (trouble === undefined) return []
+  const { when, machine, forMs } = trouble
+  const daemons = waysIn(topology).flatMap(({ daemon, machines }) => (machines.includes(machine) ? [daemon] : []))
+  // fleet has most to find out
+  const daemon = daemons.includes('fleet') ? 'fleet' : oneOf(daemons, chance, 54)
+  if (daemon === undefined) return []
+  const laterMs = below(Math.min(forMs, 2 * tuning.callTimeoutMs), chance, 55)
+  return [
+    { when: delayed(when, laterMs), do: 'crash-daemon', machine, daemon, forMs: 1 + below(RESTART_MS, chance, 56) },
+  ]
 }
 
 /** So many members are a majority without one of them. */

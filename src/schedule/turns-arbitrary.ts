@@ -5,8 +5,9 @@
 import { reboots } from '../actions/ask-reboot.ts'
 import { hasFleet, type MachineSpec, majorityOf, membersOf, type Topology } from '../machine/topology.ts'
 import { edgesOf } from './own-times.ts'
-import { scattered } from './chance.ts'
+import { below, scattered } from './chance.ts'
 import type { Schedule, Step } from './schedule.ts'
+import { busyMs } from './workload-arbitrary.ts'
 
 /** One cluster in so many is of each kind. Whatever delays reboots hides what happens when they follow each other closely. */
 const KINDS = 12
@@ -31,8 +32,9 @@ export function apartInTurns(schedule: Schedule): Schedule {
       return longer(schedule, (machine, index) => (index % 2 === 0 ? machine : { ...machine, bootMs }), bootMs)
     }
     case 2:
-    case 3:
       return { ...schedule, topology: lastAfterOthers(schedule) }
+    case 3:
+      return waitsOnLossyLink({ ...schedule, topology: lastAfterOthers(schedule) }, chance)
     case 4:
       return { ...schedule, steps: [...offItsWindow(schedule, chance), ...schedule.steps] }
     case 5:
@@ -65,6 +67,18 @@ function lastAfterOthers({ topology, steps }: Schedule): Topology {
   const after = updaters.flatMap(({ id }) => (id === last?.id ? [] : [id]))
   if (last === undefined || after.length === 0) return topology
   return { machines: topology.machines.map((machine) => (machine === last ? { ...machine, after } : machine)) }
+}
+
+/** Whoever comes after others has to ask how far they are, again and again: every second of its calls is lost. */
+function waitsOnLossyLink(schedule: Schedule, chance: number): Schedule {
+  const machine = schedule.topology.machines.find(({ after }) => after !== undefined)?.id
+  if (machine === undefined || membersOf(schedule.topology).length === 0) return schedule
+  const calls = below(2, chance, 1) === 0 ? 'reads' : 'writes'
+  const lossy: Step = {
+    when: { at: 0 },
+    ...{ do: 'lose-answer', machine, calls, applied: true, oneIn: 2, forMs: busyMs(schedule) },
+  }
+  return { ...schedule, steps: [lossy, ...schedule.steps] }
 }
 
 /** The lock daemon of a machine that soaks crashes. None does where none may be asked to reboot, and else in each second cluster. */

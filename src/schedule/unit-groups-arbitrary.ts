@@ -2,7 +2,7 @@
 // fleet daemon of its machine is down, while it is being scheduled, or while a conflicting unit has taken its place.
 
 import fc from 'fast-check'
-import type { UnitPool } from '../actions/unit-pool.ts'
+import { relatedIn, type UnitPool } from '../actions/unit-pool.ts'
 import type { Setting } from '../machine/setting.ts'
 import { fleetOf, membersOf } from '../machine/topology.ts'
 import type { Tuning } from '../machine/tuning.ts'
@@ -17,6 +17,7 @@ export function unitGroup(setting: Setting, units: UnitPool): fc.Arbitrary<reado
     changedDuringCrash(setting, units),
     destroyedDuringCrash(setting, units),
     givenAnotherFile(setting, units),
+    ...(more.length > 0 ? [{ weight: 2, arbitrary: exchangedUnheard(setting, units) }] : []),
     ...(units.needing ? [neededUnit(setting, units.needing)] : []),
     ...(more.length > 0 ? [askedWhileLost(setting, units)] : []),
     ...(more.length > 0 && units.conflicting ? [displaced(setting, units.conflicting)] : []),
@@ -79,6 +80,43 @@ function destroyedDuringCrash(setting: Setting, units: UnitPool): fc.Arbitrary<r
       { when: { at: at + startedMs }, do: 'start-unit', machine: through, unit: name, file: text },
       { when: { at: at + startedMs + destroyedMs }, do: 'destroy-unit', machine: through, unit: name },
     ])
+}
+
+/**
+ * A unit runs, and its machine hears nothing for a while: an operator calls the unit off, or starts one that has to do with it, or both.
+ * The machine then learns the outcome all at once, and not the way there.
+ */
+function exchangedUnheard(setting: Setting, units: UnitPool): fc.Arbitrary<readonly Step[]> {
+  const { callTimeoutMs } = setting.tuning
+  const machines = fleetOf(setting.topology)
+  const soon = fc.nat({ max: Math.ceil(callTimeoutMs / 4) })
+  return fc
+    .record({
+      pair: relatedIn(units),
+      through: aMachine(setting),
+      at: fc.nat({ max: 2 * callTimeoutMs }),
+      how: fc.constantFrom('crash-daemon', 'crash-daemon', 'cut'),
+      verb: fc.option(fc.constantFrom('stop-unit', 'unload-unit', 'destroy-unit', 'destroy-unit')),
+      times: fc.tuple(pause(setting.tuning), soon, soon),
+    })
+    .map(({ pair: [unit, other], through, at, how, verb, times: [ranMs, laterMs, backMs] }) => {
+      const after = (ms: number) => ({ at: at + callTimeoutMs + ranMs + ms })
+      const start = ({ name, text }: typeof unit) =>
+        ({ do: 'start-unit', machine: through, unit: name, file: text }) as const
+      const away = { when: after(0), forMs: Math.ceil(callTimeoutMs / 4) + laterMs + backMs }
+      // of machines that have equally few units, fleet takes the first
+      const deaf = machines.filter((id) => id !== through).slice(0, 2)
+      return [
+        { when: { at }, ...start(unit) },
+        ...(verb === null ? [] : [{ when: after(0), do: verb, machine: through, unit: unit.name }]),
+        { when: after(laterMs), ...start(other) },
+        ...deaf.map((machine): Step =>
+          how === 'cut'
+            ? { ...away, do: how, machine, direction: 'both' }
+            : { ...away, do: how, machine, daemon: 'fleet' },
+        ),
+      ]
+    })
 }
 
 /**

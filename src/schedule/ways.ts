@@ -34,6 +34,9 @@ export const LOCK_TRIGGERS: readonly TriggerEvent[] = [
   'boot.good',
 ]
 
+/** systemd starts a program again so soon, unless its unit says otherwise. */
+export const RESTART_MS = 100
+
 /** A program that does one thing after the other. */
 export interface Way {
   readonly daemon: Daemon

@@ -5,7 +5,7 @@ import fc from 'fast-check'
 import { reboots } from '../actions/ask-reboot.ts'
 import { actions } from '../actions/index.ts'
 import { mostlyInstalled } from '../actions/publish.ts'
-import type { UnitPool } from '../actions/unit-pool.ts'
+import { relatedIn, type UnitPool } from '../actions/unit-pool.ts'
 import type { DrawnUnit } from '../actions/units-arbitrary.ts'
 import type { Setting } from '../machine/setting.ts'
 import { fleetOf, hasFleet, hasUpdates, membersOf, updatersOf } from '../machine/topology.ts'
@@ -117,7 +117,6 @@ const VERBS = ['start-unit', 'start-unit', 'start-unit', 'stop-unit', 'unload-un
 function units(setting: Setting, pool: UnitPool): fc.Arbitrary<Workload> {
   const { topology, tuning } = setting
   const machines = fc.constantFrom(...fleetOf(topology))
-  const pairs = [pool.conflicting, pool.conflicting, pool.changed, pool.needing].flatMap((pair) => pair ?? [])
   const asked = (unit: fc.Arbitrary<DrawnUnit>, verbs: readonly (typeof VERBS)[number][]): fc.Arbitrary<Operation> =>
     fc
       .tuple(unit, fc.constantFrom(...verbs), machines)
@@ -126,7 +125,7 @@ function units(setting: Setting, pool: UnitPool): fc.Arbitrary<Workload> {
       )
   const within = (max: number, operations: fc.Arbitrary<Operation>): fc.Arbitrary<Step> =>
     fc.tuple(fc.nat({ max }), operations).map(([at, operation]) => ({ when: { at }, ...operation }))
-  return fc.tuple(fc.oneof(...pairs), fc.array(pool.unit, { maxLength: 2 })).chain((drawn) => {
+  return fc.tuple(relatedIn(pool), fc.array(pool.unit, { maxLength: 2 })).chain((drawn) => {
     const few = drawn.flat()
     const starts = few.map((unit) => within(tuning.callTimeoutMs, asked(fc.constant(unit), ['start-unit'])))
     const change = asked(fc.constantFrom(...few), VERBS)
