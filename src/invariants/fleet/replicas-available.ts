@@ -122,21 +122,21 @@ function outagesOf(view: View): readonly Outage[] {
   return view.reboots.filter(needsLock).flatMap((reboot) => {
     const { at } = reboot.started
     const here = [...(byMachine.get(reboot.machine)?.around(at) ?? [])].filter(({ from }) => from < at).toReversed()
-    return here.flatMap(({ unit, until: from }) => {
+    return here.flatMap(({ unit, hash, until: from }) => {
       const info = nameInfo(unit)
       if (info?.kind !== 'instance' || info.template === undefined || from === Infinity) return []
       const again = byUnit.get(unit)?.firstAfter(from) // perhaps for a while already
-      const until = Math.min(again?.from ?? Infinity, unwantedFrom(view, unit, from))
+      const until = Math.min(again?.from ?? Infinity, unwantedFrom(view, unit, hash, from))
       return [{ unit, template: info.template, reboot, from, until }]
     })
   })
 }
 
 /** When nobody wanted the unit to run any more, after its end, or not from that file: another one is its owner's doing. */
-function unwantedFrom(view: View, unit: string, at: number): number {
+function unwantedFrom(view: View, unit: string, hash: string, at: number): number {
   const wishes = wishesOf(view).get(unit) ?? []
   const first = countWhere(wishes, (wish) => wish.at <= at)
-  return wishes[first - 1]?.hash === undefined ? at : (wishes[first]?.at ?? Infinity)
+  return wishes[first - 1]?.hash === hash ? (wishes[first]?.at ?? Infinity) : at
 }
 
 /** From here on a unit was to run, from the file with this hash; undefined: it was not to. */

@@ -11,6 +11,8 @@ import type { View } from '../history/view.ts'
 export interface Serving {
   readonly unit: string
   readonly machine: MachineId
+  /** Of the file that it ran from. */
+  readonly hash: string
   readonly from: number
   /** Infinity: to the end of the history. */
   readonly until: number
@@ -24,8 +26,8 @@ export const servingOf: (view: View) => readonly Serving[] = memoised((view) => 
   const spans = copiesOf(view).flatMap((copy) => {
     const { unit, machine, up } = copy
     const until = endOf(copy)
-    if (!canAnswer(view, unit)) return [{ unit, machine, from: up.at, until }]
-    return answering(words.get(processOf(up)) ?? [], until).map((span) => ({ unit, machine, ...span }))
+    if (!canAnswer(view, unit)) return [{ unit, machine, hash: up.hash, from: up.at, until }]
+    return answering(words.get(processOf(up)) ?? [], until).map((span) => ({ unit, machine, hash: up.hash, ...span }))
   })
   return spans.toSorted((a, b) => a.from - b.from)
 })

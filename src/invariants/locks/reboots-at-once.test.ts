@@ -35,3 +35,14 @@ test('a window that closes before an attempt is over asks for nothing, nor one b
   for (const skewMs of [-30_000, 0]) set.wait(1_000).say('world', { kind: 'machine.clock', machine: 'm0', skewMs })
   expect(verdictOn(set.wait(90_000)).kind).toBe('holds')
 })
+
+test('a machine soaks with the slot that it booted with, and not without one', () => {
+  const soaking = (story: LockStory) => {
+    const machines = story.setting.topology.machines.map((spec) => ({ ...spec, soakMs: 600_000 }))
+    story.setting = { ...story.setting, topology: { machines } }
+    return story
+  }
+  const afterPowerCut = soaking(new LockStory(2)).off('m0', 'power-cut').back('m0').wait(60_000)
+  expect(asked(afterPowerCut)).toContain('reboots-at-once')
+  expect(asked(soaking(rebooted().release('m0')))).not.toContain('reboots-at-once')
+})

@@ -1,4 +1,4 @@
-import type { MachineId } from '../../history/event.ts'
+import type { EventOf, MachineId } from '../../history/event.ts'
 import type { Semaphore } from '../../locksmith/semaphore.ts'
 import { machineOf, type MachineSpec, strategyOf, hasFleetLock } from '../../machine/topology.ts'
 import { hasHours } from '../../machine/window.ts'
@@ -69,13 +69,13 @@ function* needsOf(view: View, withinMs: number): Generator<Chance> {
     const { strategy, group } = now
     if (
       strategyOf({ ...spec, strategy }) === 'off' ||
-      now.soakMs !== undefined ||
+      maySoak(view, now, from) ||
       now.after !== undefined ||
       begun?.kind === 'machine.off'
     )
       continue
     if (!isFree(view, spec.id, group, from, Math.min(until, begunAt))) continue
-    if (begunAt > until && mayBackOff(view, now, from)) continue
+    if (begunAt > until && mayBackOff(view, now, need, from)) continue
     // its reboot is the first thing that disturbs the cluster
     if (begunAt <= until || isCalm(view, from, until)) yield { need, from, begunAt }
   }
@@ -83,12 +83,25 @@ function* needsOf(view: View, withinMs: number): Generator<Chance> {
 
 /**
  * An idle machine makes sure that it has no slot. After an outage it may be in a long pause between two tries at that. What a FleetLock
- * server was asked and did not hear, no history shows.
+ * server was asked and did not hear, no history shows. One that was refused before its window closed may sleep until after that opens again.
  */
-function mayBackOff(view: View, { id, strategy }: MachineSpec, at: number): boolean {
+function mayBackOff(view: View, { id, strategy }: MachineSpec, need: RebootNeed, at: number): boolean {
   const since = at - view.tuning.lockBackoffMaxMs - view.tuning.callTimeoutMs
+  const isRefused = ({ by, at: then }: EventOf<'lock.busy'>) =>
+    by === id && Math.max(since, need.at) <= then && then < at
+  if (eventsOf(view, 'lock.busy').some(isRefused)) return true
   if (strategy === 'fleetlock') return !isCalm(view, since, at)
   return eventsOf(view, 'lock.unread').some((event) => event.by === id && since <= event.at && event.at <= at)
+}
+
+/** It soaks only with the slot that it had while it booted; a daemon that starts anew begins again. An unlock does not wake it. */
+function maySoak(view: View, { id, group, soakMs }: MachineSpec, at: number): boolean {
+  if (soakMs === undefined) return false
+  const booted = eventsOf(view, 'boot.started').findLast((event) => event.machine === id && event.at <= at)?.at ?? 0
+  return (
+    hasFleetLock(view.topology) ||
+    semaphoresDuring(view, group, booted, at).some((each) => each === undefined || each.holders.includes(id))
+  )
 }
 
 /** What ends a need: the reboot itself, or the machine's end. */
