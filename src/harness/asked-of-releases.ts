@@ -55,6 +55,25 @@ export function askedOfReleases(step: Step): AskedOfReleases | undefined {
         isInOrder: (catalogue) => packageOf(catalogue, version) !== undefined,
       }
     }
+    case 'blacklist': {
+      const { version, channels } = step
+      return {
+        about: `${version} barred`,
+        isDone: (catalogue) => isSameSet(packageOf(catalogue, version)?.blacklistedChannels ?? [], channels),
+        isInOrder: mayBeRefused,
+      }
+    }
+    case 'mark-floor': {
+      const { version } = step
+      return {
+        about: `${version} as a floor`,
+        isDone(catalogue) {
+          const release = packageOf(catalogue, version)
+          return release?.floor !== undefined || release?.withdrawn === true // nobody can pass through that
+        },
+        isInOrder: mayBeRefused,
+      }
+    }
     case 'set-policy': {
       const { track, policy } = step
       return {
@@ -80,6 +99,12 @@ export function askedOfReleases(step: Step): AskedOfReleases | undefined {
       return undefined
   }
 }
+
+/** Not every update server knows of blacklists and floors. */
+const mayBeRefused = (): boolean => false
+
+const isSameSet = (some: readonly string[], others: readonly string[]): boolean =>
+  some.every((each) => others.includes(each)) && others.every((each) => some.includes(each))
 
 const hasStood = (catalogue: Catalogue, version: string, channel: string): boolean =>
   channelOf(catalogue, channel)?.stood.includes(version) === true

@@ -1,5 +1,8 @@
+import { machineOf } from '../../machine/topology.ts'
 import { type Invariant, each } from '../invariant.ts'
 import { clock } from '../history/clock.ts'
+import { configurationsOf } from '../history/configurations.ts'
+import { stoodStill } from '../history/stood-still.ts'
 import { needsLock } from './overlap.ts'
 import { countWhere } from '../history/timeline.ts'
 import { grantOf, type Reboot, semaphoreAt, type Version, type View } from '../history/view.ts'
@@ -36,12 +39,27 @@ function notHolding(view: View, reboot: Reboot): { says: string; events: readonl
     const events = version ? [version.event.id] : []
     return { says: `the semaphore of revision ${revision} does not list it`, events }
   }
+  const left = groupLeft(view, reboot, version.event.at)
+  if (left) return { says: `it took that of a group which it had left at ${clock(left.at)}`, events: [left.id] }
   const freshMs = view.tuning.callTimeoutMs
   const lost = lostAfter(view, reboot, revision)
   if (lost && lost.event.at < at - freshMs) {
     return { says: `it had lost it at ${clock(lost.event.at)}, in revision ${lost.revision}`, events: [lost.event.id] }
   }
   return undefined
+}
+
+/** A daemon or an operator may have begun to ask so many calls before it got the slot. */
+const ASKING_CALLS = 4
+
+/** The configuration with which the machine had left the group of its slot, well before it took that. */
+function groupLeft(view: View, { machine, group, started }: Reboot, tookAt: number) {
+  const since = tookAt - ASKING_CALLS * view.tuning.callTimeoutMs
+  const own = machineOf(view.topology, machine)?.group
+  const all = configurationsOf(view, machine).filter(({ at }) => at <= started.at)
+  const lastIn = all.findLastIndex((each) => (each.group ?? own) === group)
+  const left = lastIn < 0 && own !== group ? undefined : all[lastIn + 1]
+  return left && left.at < since && !stoodStill(view, machine, left.at, tookAt) ? left : undefined
 }
 
 /** The first version after this revision that takes the machine's slot away. */

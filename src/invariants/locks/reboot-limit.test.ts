@@ -55,6 +55,17 @@ describe('which grant of a FleetLock server a reboot relies on', () => {
   })
 })
 
+test('reboot-holds-lock is violated by a slot of the group that a machine has left, unless it was asking already', () => {
+  const movedBefore = (ms: number) => {
+    const told = served()
+    const configured = { machine: 'm1', channel: null, strategy: 'etcd-lock', window: null, group: 'other' }
+    told.tell('m1', { kind: 'machine.configured', ...configured })
+    return told.wait(ms).acquire('m1').begin('m1').judged()
+  }
+  expect(says(movedBefore(60_000), 'reboot-holds-lock')).toMatch(/it took that of a group which it had left at /)
+  expect(violatedBy(movedBefore(100))).toEqual([])
+})
+
 function story(): LockStory {
   return new LockStory(4)
 }

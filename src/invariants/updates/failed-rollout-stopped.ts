@@ -5,6 +5,7 @@ import type { View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
 import { type InstanceVersion, instancesOf } from './instances.ts'
 import { catalogueAt, cataloguesOf } from './releases.ts'
+import { isFailure, othersTried } from './tries.ts'
 
 interface Failure {
   readonly known: InstanceVersion
@@ -62,24 +63,8 @@ function* firstFailures(view: View): Generator<Failure> {
   }
 }
 
-const isFailure = (instance: Instance, previous: Instance | undefined): boolean =>
-  instance.status === 'Error' &&
-  previous?.updateInProgress === true &&
-  previous.lastUpdateVersion === instance.lastUpdateVersion
-
 function stopsOnFailure(view: View, track: string, revision: number): boolean {
   const catalogue = catalogueAt(view, revision)
   const policy = catalogue && groupOf(catalogue, track)?.policy
   return policy?.updatesEnabled === true && policy.disableUpdatesOnFailedRollout
-}
-
-function othersTried(
-  instances: Iterable<Instance | undefined>,
-  { machine, track, lastUpdateVersion }: Instance,
-): boolean {
-  for (const other of instances) {
-    if (other === undefined || other.machine === machine || other.track !== track) continue
-    if (other.lastUpdateVersion === lastUpdateVersion && !other.updateInProgress) return true
-  }
-  return false
 }

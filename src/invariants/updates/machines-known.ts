@@ -6,6 +6,7 @@ import { clock } from '../history/clock.ts'
 import { inForce } from '../history/configurations.ts'
 import { eventsOf } from '../history/kinds.ts'
 import { memoised } from '../history/memo.ts'
+import { stoodStill } from '../history/stood-still.ts'
 import { Timeline } from '../history/timeline.ts'
 import { traceOf } from '../history/traces.ts'
 import type { View } from '../history/view.ts'
@@ -71,12 +72,24 @@ function mistaken(
     return undefined
   if (lately.every(({ instance }) => instance?.version !== boot.event.version))
     return { says: `took it to run ${last.instance?.version}, and it ran ${runs(boot)}`, event: last.event }
+  if (seemsSilent(versions, lately, at) && !stoodStill(view, machine, at - FRESH_MS, at))
+    return { says: `had not noted a check of it for more than ${FRESH_MS / 60_000} minutes`, event: last.event }
   if (result === 'update' || lately.some(({ instance }) => !instance?.updateInProgress)) return undefined
   if (hasInstalled(view, machine, boot, at)) return undefined
   return {
     says: `took it to be at its update to ${last.instance?.lastUpdateVersion}, and it was not`,
     event: last.event,
   }
+}
+
+/** Whoever seems silent drops out of a rollout's counts. Nebraska notes a check every five minutes, to spare its store. */
+const FRESH_MS = 10 * 60_000
+
+/** Counted from the machine's first record: the server's clock and that of the history begin at different times. */
+function seemsSilent(versions: Timeline<InstanceVersion>, lately: readonly InstanceVersion[], at: number): boolean {
+  const { instance: first, event } = versions.firstFrom(0) ?? {}
+  if (first === undefined || event === undefined) return false
+  return lately.every(({ instance }) => at - event.at - ((instance?.lastCheckAt ?? 0) - first.lastCheckAt) > FRESH_MS)
 }
 
 /** Whether an update waits for its reboot. */

@@ -50,6 +50,30 @@ describe('releases-kept', () => {
     },
   )
 
+  test('is violated by a withdrawal that leads back to a release that is barred', () => {
+    const two = () => new Story().publish('2.0.0').publish('2.1.0')
+    const { catalogue } = two().withdraw('2.1.0')
+    const packages = catalogue.packages.map((each) => ({ ...each, blacklistedChannels: ['alpha'] }))
+    const judgement = two()
+      .offer({ ...catalogue, packages })
+      .judged()
+    expect(says(judgement, 'releases-kept')).toMatch(
+      /alpha offers 2\.0\.0 since, which was barred from it or withdrawn\.$/,
+    )
+  })
+
+  test.each<[Step, object]>([
+    [{ when: { at: 0 }, do: 'blacklist', version: '2.0.0', channels: ['beta'] }, { blacklistedChannels: ['beta'] }],
+    [{ when: { at: 0 }, do: 'mark-floor', version: '2.0.0', reason: 'why' }, { floor: 'why' }],
+  ])('is violated where %j is answered as done, and the release shows nothing of it', (step, fields) => {
+    const done = (story: Story) => {
+      const packages = story.catalogue.packages.map((each) => ({ ...each, ...fields }))
+      story.offer({ ...story.catalogue, packages })
+    }
+    expect(violatedBy(published().ask(step, 'ok').judged())).toEqual(['releases-kept'])
+    expect(violatedBy(published().ask(step, 'ok', done).judged())).toEqual([])
+  })
+
   test('is violated by a policy that somebody else overwrote', () => {
     const limited = published().ask(LIMIT, 'ok', (story) => story.policy({ maxUpdatesPerPeriod: 1 }))
     const judgement = limited.then((story) => story.policy({ maxUpdatesPerPeriod: 9 })).judged()

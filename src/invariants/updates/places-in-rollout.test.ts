@@ -154,6 +154,23 @@ describe('machines-known', () => {
     breaks(offered().instance('m1', fields).wait(5_000).checked('m1', 'no-update'), 'machines-known', sentence),
   )
 
+  test('is violated by a server for which a machine that asks has long been silent', () => {
+    const known = () =>
+      offered()
+        .instance('m1', { lastCheckAt: 0 })
+        .wait(11 * 60_000)
+    breaks(
+      known().checked('m1', 'no-update'),
+      'machines-known',
+      /had not noted a check of it for more than 10 minutes\.$/,
+    )
+    const noted = known()
+      .instance('m1', { lastCheckAt: 6 * 60_000 })
+      .wait(5_000)
+      .checked('m1', 'no-update')
+    expect(about(noted.judged(), 'machines-known').kind).toBe('holds')
+  })
+
   test('asks nothing of it for a group that there is not', () => {
     const stranger = offered().update('m0', '2.0.0').denied('m1', 'error-unknownApplicationOrGroup')
     expect(about(stranger.judged(), 'machines-known')).toEqual({ kind: 'holds', judged: 1 })

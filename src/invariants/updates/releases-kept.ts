@@ -51,6 +51,11 @@ function othersLeft(view: View): Counted {
     for (const { name, version, stood } of catalogue.channels) {
       const was = channelOf(before, name)?.version
       if (typeof was !== 'string' || was === version || packageOf(catalogue, was)?.withdrawn !== true) continue
+      const offered = version === null ? undefined : packageOf(catalogue, version)
+      if (offered && !mayOffer(offered, name)) {
+        const says = `${was} was withdrawn at ${clock(event.at)}, and ${name} offers ${version} since, which was barred from it or withdrawn.`
+        return violated({ says, at: event.at, events: [event.id] })
+      }
       const passed = catalogue.packages.findLast(
         (left) =>
           stood.includes(left.version) &&

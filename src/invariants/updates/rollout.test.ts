@@ -181,6 +181,13 @@ describe('stopped-by-policy', () => {
     expect(violatedBy(stopped(policy).judged())).toEqual([]),
   )
 
+  test('is violated by a stop at a first failure, where another machine has long been done', () => {
+    const story = offered().policy({ disableUpdatesOnFailedRollout: true }).grant('m1', '2.0.0').update('m1', '2.0.0')
+    story.complete('m1', '2.0.0').wait(5_000).grant('m0', '2.0.0').failed('m0').policy({ updatesEnabled: false })
+    story.say('updates.1', { kind: 'rollout.stopped', track: 'alpha', why: 'The first machine failed.' })
+    expect(says(story.judged(), 'stopped-by-policy')).toMatch(/and other machines had tried the release before\.$/)
+  })
+
   test('is violated by a stop that is told of, and not stored', () => {
     const story = offered().policy({ safeMode: true }).grant('m0', '2.0.0')
     story.say('updates.1', { kind: 'rollout.stopped', track: 'alpha', why: 'Too many machines ran out of time.' })

@@ -4,7 +4,9 @@ import { CATALOGUE_KEY } from '../../updates/server/keys.ts'
 import { each, type Invariant } from '../invariant.ts'
 import { eventsOf } from '../history/kinds.ts'
 import { clock } from '../history/clock.ts'
+import { instancesOf } from './instances.ts'
 import { cataloguesOf } from './releases.ts'
+import { isFailure, othersTried } from './tries.ts'
 import type { View } from '../history/view.ts'
 
 /** Source: coreroller #6 (a group was disabled after failures although its safe mode was off). */
@@ -15,14 +17,19 @@ export const stoppedByPolicy: Invariant = {
   cases: 'stopped rollout',
   judge(view) {
     return each(eventsOf(view, 'rollout.stopped'), (event) => {
-      const policy = policyBefore(view, event)
+      const { policy, revision = 0 } = stopOf(view, event) ?? {}
       if (policy === undefined && view.writes.some(({ key }) => key === CATALOGUE_KEY)) {
         const says = `The server said at ${clock(event.at)} that it had disabled the updates of ${event.track} (${event.why}), and the store has no such stop.`
         return { says, at: event.at, events: [event.id] }
       }
-      if (policy === undefined || policy.safeMode || policy.disableUpdatesOnFailedRollout) return undefined
+      if (policy === undefined || policy.safeMode) return undefined
+      const stopsAtFirst = policy.disableUpdatesOnFailedRollout
+      if (stopsAtFirst && !failedAfterOthers(view, event, revision)) return undefined
+      const allows = stopsAtFirst
+        ? 'other machines had tried the release before'
+        : 'its policy lets a failed rollout go on'
       return {
-        says: `The server disabled the updates of ${event.track} at ${clock(event.at)} (${event.why}), though the group is not in safe mode, and its policy lets a failed rollout go on.`,
+        says: `The server disabled the updates of ${event.track} at ${clock(event.at)} (${event.why}), though the group is not in safe mode, and ${allows}.`,
         at: event.at,
         events: [event.id],
       }
@@ -30,8 +37,22 @@ export const stoppedByPolicy: Invariant = {
   },
 }
 
-/** The group's policy as it stood when the server stopped it; undefined: the history does not show it. */
-function policyBefore(view: View, { track, at }: EventOf<'rollout.stopped'>) {
+/** Machines failed as the group was stopped, or within a call before, and none of them was the first to try its release. */
+function failedAfterOthers(view: View, { track, at }: EventOf<'rollout.stopped'>, revision: number): boolean {
+  const until = instancesOf(view).filter((known) => known.revision <= revision)
+  const together = until.filter(
+    (known) => known.revision === revision || known.event.at >= at - view.tuning.callTimeoutMs,
+  )
+  const others = new Map(until.map(({ event, instance }) => [event.key, instance]))
+  for (const { event } of together) others.delete(event.key)
+  const failed = together.flatMap(({ instance, previous }) =>
+    instance?.track === track && isFailure(instance, previous) ? [instance] : [],
+  )
+  return failed.length > 0 && failed.every((instance) => othersTried(others.values(), instance))
+}
+
+/** When the server stopped the group, and its policy until then; undefined: the history does not show it. */
+function stopOf(view: View, { track, at }: EventOf<'rollout.stopped'>) {
   const versions = cataloguesOf(view)
   const policyOf = (index: number) => {
     const catalogue = versions[index]?.catalogue
@@ -41,7 +62,7 @@ function policyBefore(view: View, { track, at }: EventOf<'rollout.stopped'>) {
     // the server says it once the store has it; the store's own word may come a moment later
     if ((versions[index]?.event?.at ?? 0) > at + view.tuning.callTimeoutMs) continue
     if (policyOf(index)?.updatesEnabled === false && policyOf(index - 1)?.updatesEnabled === true)
-      return policyOf(index - 1)
+      return { policy: policyOf(index - 1), revision: versions[index]?.revision }
   }
   return undefined
 }
