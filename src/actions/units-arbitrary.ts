@@ -120,9 +120,14 @@ const written = (units: fc.Arbitrary<DrawnUnit>): fc.Arbitrary<DrawnUnit> =>
 const changed = (units: fc.Arbitrary<DrawnUnit>): fc.Arbitrary<readonly [DrawnUnit, DrawnUnit]> =>
   fc.tuple(units, fc.constantFrom(...OTHERWISE)).map(([unit, change]) => [unit, change(unit)])
 
-/** A unit, and another file of the same name. */
+/** A unit, and another file of the same name. No engine sees to a global one: each agent has to notice by itself. */
 export const changedUnit = (topology: Topology): fc.Arbitrary<readonly [DrawnUnit, DrawnUnit]> =>
-  changed(fc.constantFrom(...unitsFor(topology)))
+  changed(
+    fc.oneof(
+      { weight: 4, arbitrary: fc.constantFrom(...unitsFor(topology)) },
+      { weight: 1, arbitrary: fc.constant(GLOBAL_UNIT) },
+    ),
+  )
 
 /** Two units that conflict. Most pairs have to be in one zone, which may be a single machine. The first may be slow to go. */
 export const conflictingUnits: fc.Arbitrary<readonly [DrawnUnit, DrawnUnit]> = fc

@@ -17,10 +17,11 @@ import {
   leavesUnheard,
   outOfTheBlue,
 } from './late-units-arbitrary.ts'
-import { diskInDoubt, powerFailsAgain, replacedAfterFallback } from './late-updates-arbitrary.ts'
+import { diskInDoubt, failsAfterOthers, powerFailsAgain, replacedAfterFallback } from './late-updates-arbitrary.ts'
 import { movedAndBack } from './other-channel-arbitrary.ts'
 import { delayed } from './releases-arbitrary.ts'
 import type { Schedule, Step } from './schedule.ts'
+import { relabelled, withdrawnAfterAll } from './second-thoughts-arbitrary.ts'
 import { RESTART_MS, waysIn } from './ways.ts'
 import { wrongClocks } from './wrong-clocks-arbitrary.ts'
 
@@ -52,6 +53,12 @@ const withoutUnits =
   (chance, schedule) =>
     share(chance, schedule) && !hasFleet(schedule.topology)
 
+/** Not beside `movedAndBack`, which publishes the next version too. */
+const publishing =
+  (share: Share): Share =>
+  (chance, schedule) =>
+    share(chance, schedule) && !quarter(3)(chance, schedule)
+
 const STORIES: readonly (readonly [Story, Share])[] = [
   [joined, () => true],
   [lowered, quarter(0)],
@@ -69,15 +76,14 @@ const STORIES: readonly (readonly [Story, Share])[] = [
   [leavesUnheard, lots(3, 11)],
   [recoversUnheard, oneIn(4, 50)],
   [restartedMeanwhile, oneIn(4, 50, 1)],
-  [
-    (schedule, chance) => afterBadRelease(schedule, scattered(chance + 61)),
-    // not beside `movedAndBack`: both publish the next version
-    (chance, schedule) => oneIn(2, 60)(chance, schedule) && !quarter(3)(chance, schedule),
-  ],
+  [(schedule, chance) => afterBadRelease(schedule, scattered(chance + 61)), publishing(oneIn(2, 60))],
+  [withdrawnAfterAll, publishing(oneIn(6, 60, 1))],
+  [failsAfterOthers, lots(5)],
   [askedElsewhere, oneIn(8, 64, 0)],
   [backAsGivenUp, oneIn(8, 64, 1)],
   [outOfTheBlue, oneIn(8, 64, 2)],
   [takenBackAtOnce, oneIn(8, 64, 3)],
+  [relabelled, oneIn(16, 64, 4)],
   [(schedule, chance) => wrongClocks(schedule, scattered(chance + 63)), oneIn(8, 62)],
 ]
 
@@ -176,7 +182,7 @@ function restartedMeanwhile({ topology, tuning, steps }: Schedule, chance: numbe
 /** So many members are a majority without one of them. */
 const LOSING_ONE = 3
 
-/** While a machine reboots under the lock of its group it is taken over into another one, where nobody reboots for now. */
+/** While a machine reboots under the lock of its group it is taken over into another one, where nobody reboots for now, nor by hand. */
 function regrouped({ topology, tuning }: Schedule, chance: number): readonly Step[] {
   const rebootable = reboots(topology)
   const able = topology.machines.filter(
@@ -191,6 +197,7 @@ function regrouped({ topology, tuning }: Schedule, chance: number): readonly Ste
     { when: { at: 0 }, do: 'set-max', group: CLOSED, max: 0 }, // also by hand it would reboot beside its old group
     { when: { at: 0 }, do: 'ask-reboot', machine },
     { when: { on: 'boot.started', machine, plusMs }, do: 'configure', machine, text },
+    { when: { on: 'boot.good', machine, plusMs: 5 * tuning.callTimeoutMs }, do: 'operator-reboot', machine },
   ]
 }
 

@@ -22,6 +22,17 @@ export function powerFailsAgain({ topology, tuning }: Schedule, chance: number):
   }))
 }
 
+/** A rollout is to stop if its first update fails. One machine, which is seldom the first, loses its power in its trial boot. */
+export function failsAfterOthers({ topology, tuning }: Schedule, chance: number): readonly Step[] {
+  const { id: machine, channel: track } = topology.machines.findLast(({ channel }) => channel === 'alpha') ?? {}
+  if (machine === undefined || track === undefined) return []
+  const when = { on: 'boot.slot', machine, plusMs: below(tuning.goodAfterMs, chance, 48) } as const
+  return [
+    { when: { at: 0 }, do: 'set-policy', track, policy: { safeMode: false, disableUpdatesOnFailedRollout: true } },
+    { when, do: 'power-cut', machine, forMs: 1 + below(tuning.bootMs, chance, 49) },
+  ]
+}
+
 /** The boot order changes after each of the first, and by each of the second the machine has said how that went. */
 const ORDER_CHANGES = [
   ['slot.written', 'update.failed'],

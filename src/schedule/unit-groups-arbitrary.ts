@@ -157,6 +157,7 @@ function givenAnotherFile(setting: Setting, units: UnitPool): fc.Arbitrary<reado
     .record({
       files: units.changed,
       turned: fc.boolean(),
+      verb: fc.constantFrom('start-unit', 'start-unit', 'load-unit'),
       through: fc.tuple(aMachine(setting), aMachine(setting)),
       at: begins(tuning),
       laterMs: fc.oneof(fc.nat({ max: 100 }), pause(tuning)),
@@ -167,10 +168,10 @@ function givenAnotherFile(setting: Setting, units: UnitPool): fc.Arbitrary<reado
         }),
       ),
     })
-    .map(({ files, turned, through, at, laterMs, also }) => [
+    .map(({ files, turned, verb, through, at, laterMs, also }) => [
       ...(turned ? files.toReversed() : files).map(({ name, text }, index) => ({
         when: { at: at + index * laterMs },
-        do: 'start-unit' as const,
+        do: index === 0 ? 'start-unit' : verb,
         machine: through[index] as string,
         unit: name,
         file: text,

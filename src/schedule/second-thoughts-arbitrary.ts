@@ -1,0 +1,61 @@
+// An operator comes back to what was set before (see late-changes-arbitrary.ts). The first change of a thing takes another way through a
+// program than the second, and steps that are drawn one by one hardly ever name the same thing twice.
+
+import { endOf } from '../actions/publish.ts'
+import { nextVersion } from '../actions/versions.ts'
+import { firstFleetOf } from '../machine/topology.ts'
+import { turnMs } from '../machine/tuning.ts'
+import { below, oneOf } from './chance.ts'
+import type { Schedule, Step, When } from './schedule.ts'
+
+/** A machine is put into a zone, gets a second key, and is put into another zone or into none. */
+export function relabelled({ topology, tuning: { callTimeoutMs } }: Schedule, chance: number): readonly Step[] {
+  const machine = oneOf(firstFleetOf(topology), chance, 81)
+  if (machine === undefined) return []
+  const [first, last] = oneOf(ZONES_IN_TURN, chance, 82) ?? ['a', null]
+  const from = below(4 * callTimeoutMs, chance, 83)
+  const changes = [
+    { key: 'zone', value: first },
+    { key: 'rack', value: '1' },
+    { key: 'zone', value: last },
+  ]
+  return changes.map((change, index) => ({
+    when: { at: from + 2 * index * callTimeoutMs },
+    ...{ do: 'set-metadata', machine, ...change },
+  }))
+}
+
+const ZONES_IN_TURN = [
+  ['a', 'b'],
+  ['b', 'a'],
+  ['b', null],
+] as const
+
+/**
+ * The first release is followed by one that is as good or bad, and that is withdrawn: the channel has to find another. Where the first
+ * was good it has been barred from there meanwhile, and every second time let in again.
+ */
+export function withdrawnAfterAll({ topology, tuning, steps }: Schedule, chance: number): readonly Step[] {
+  const published = steps.filter((step) => step.do === 'publish')
+  const [first] = published
+  const version = nextVersion(published.map((step) => step.version))
+  const machine = topology.machines.find(({ channel, spare }) => channel === first?.channel && !spare)?.id
+  if (first === undefined || version === undefined || machine === undefined) return []
+  const { channel, behaviour = 'boots' } = first
+  const on = behaviour === 'boots' ? 'update.installed' : endOf(behaviour)
+  if (behaviour !== 'boots' && on !== 'update.rolled-back') return []
+  const after = (nth: 1 | 2, plusMs: number): When => ({ on, machine, ...(nth > 1 && { nth }), plusMs })
+  const next: Step = { ...first, when: after(1, 0), version }
+  if (behaviour !== 'boots') return [next, { when: after(2, 0), do: 'withdraw', version }]
+  const { callTimeoutMs } = tuning
+  const barred = (calls: number, channels: readonly string[]): Step => ({
+    when: after(1, calls * callTimeoutMs),
+    ...{ do: 'blacklist', version: first.version, channels },
+  })
+  return [
+    next,
+    barred(1, [channel]),
+    ...(below(2, chance, 84) === 0 ? [] : [barred(2, [])]),
+    { when: after(1, 3 * callTimeoutMs + below(turnMs(tuning), chance, 85)), do: 'withdraw', version },
+  ]
+}
