@@ -10,6 +10,7 @@ import claimsOverwritten from './claims-overwritten.ts'
 import compactionSkipped from './compaction-skipped.ts'
 import conflictOneWay from './conflict-one-way.ts'
 import conflictsAsOneGlob from './conflicts-as-one-glob.ts'
+import endedStartedAgain from './ended-started-again.ts'
 import fileOfKnownUnitIgnored from './file-of-known-unit-ignored.ts'
 import firstMachineTakesAll from './first-machine-takes-all.ts'
 import garbledUnitVanishes from './garbled-unit-vanishes.ts'
@@ -25,6 +26,7 @@ import leadStolenUnfenced from './lead-stolen-unfenced.ts'
 import leaderNotFenced from './leader-not-fenced.ts'
 import leavesWithoutAWord from './leaves-without-a-word.ts'
 import noFence from './no-fence.ts'
+import metadataReplaced from './metadata-replaced.ts'
 import notReloaded from './not-reloaded.ts'
 import placedOnLost from './placed-on-lost.ts'
 import purgesWhenCutOff from './purges-when-cut-off.ts'
@@ -108,6 +110,18 @@ export const seededFleet: readonly SeededBug[] = [
     seenIn: 'coreos/fleet #1446, #1514',
     withinRuns: 5_000,
     atMostSteps: 3,
+  }),
+  ofFleet({
+    platform: endedStartedAgain,
+    caughtBy: 'started-with-reason',
+    seenIn: 'coreos/fleet #1135: units that have failed are started again, and load their machines',
+    atMostSteps: 1,
+  }),
+  ofFleet({
+    platform: metadataReplaced,
+    caughtBy: 'metadata-kept',
+    seenIn: 'atsign-foundation/at_server #1295: an update of metadata dropped the keys that it did not name',
+    atMostSteps: 2,
   }),
   ofFleet({
     platform: unitHashIgnored,

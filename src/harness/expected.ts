@@ -22,6 +22,7 @@ export function expectedOf({ steps, expect }: Schedule): Expected {
     files: byNumber(steps, (step) =>
       'unit' in step && 'file' in step && step.file !== undefined ? broughtFile(step.unit, step.file) : undefined,
     ),
+    metadata: byNumber(steps, (step) => (step.do === 'set-metadata' ? step : undefined)),
     releases: byNumber(steps, askedOfReleases),
     hungServers: byNumber(steps, hungServer),
     lingersMs: byNumber(steps, (step) => (step.do === 'lose-answer' ? step.lateMs : undefined)),

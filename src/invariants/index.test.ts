@@ -100,6 +100,8 @@ const BEGINS_WITH: Readonly<Record<string, Is>> = {
   'pauses-between-tries': kind('unit.task-failed'),
   'outages-ridden-out': kind('fleet.joined'),
   'not-taken-down': kind('unit.up'),
+  'started-with-reason': kind('unit.up'),
+  'metadata-kept': kind('operator.answered'),
   'stopped-before-reboot': kind('reboot.started'),
   'units-back-first': kind('boot.good'),
   'files-before-starts': kind('unit.up', 'unit.task-failed'),

@@ -41,6 +41,7 @@ import { leastLoaded } from './fleet/least-loaded.ts'
 import { leavesInOrder } from './fleet/leaves-in-order.ts'
 import { machinesComeUp } from './machines-come-up.ts'
 import { machinesKnown } from './updates/machines-known.ts'
+import { metadataKept } from './fleet/metadata-kept.ts'
 import { movedWithReason } from './fleet/moved-with-reason.ts'
 import { memberServesFirst } from './locks/member-serves-first.ts'
 import { neverAllRebooting } from './locks/never-all-rebooting.ts'
@@ -82,6 +83,7 @@ import { rolloutReadable } from './updates/rollout-readable.ts'
 import { runsWithClaim } from './fleet/runs-with-claim.ts'
 import { semaphoreConsistent } from './locks/semaphore-consistent.ts'
 import { soakKept } from './locks/soak-kept.ts'
+import { startedWithReason } from './fleet/started-with-reason.ts'
 import { statesHonest } from './fleet/states-honest.ts'
 import { steadyState } from './fleet/steady-state.ts'
 import { stoppedBeforeReboot } from './fleet/stopped-before-reboot.ts'
@@ -167,11 +169,13 @@ export const invariants: readonly Invariant[] = [
   leavesInOrder,
   pausesBetweenTries,
   notTakenDown,
+  startedWithReason,
   outagesRiddenOut,
   stoppedBeforeReboot,
   unitsBackFirst,
   filesBeforeStarts,
   acknowledgedKept,
+  metadataKept,
   knownEverywhere,
   replicasAvailable,
   oneLeader,

@@ -24,6 +24,10 @@ export const service = (...fleet: readonly string[]): string =>
   ['[Service]', 'ExecStart=/usr/bin/app', '', '[X-Fleet]', ...fleet, ''].join('\n')
 
 export const PLAIN = service()
+
+/** The plain file with these lines in its section for the service. */
+export const withService = (lines: string): string => PLAIN.replace('\n\n', `\n${lines}\n\n`)
+
 export const GLOBAL = service('Global=true')
 
 type Asked = Extract<Event, { readonly kind: 'unit.asked' }>

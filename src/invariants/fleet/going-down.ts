@@ -2,8 +2,11 @@
 
 import type { EventOf } from '../../history/event.ts'
 import { byFleetId, offOf, timelinesOf } from './by-subject.ts'
+import { isCalm } from '../history/calm.ts'
+import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
+import { eventsAmong } from '../history/kinds.ts'
 import { leavingMs } from '../history/leaving.ts'
-import type { View } from '../history/view.ts'
+import type { Reboot, View } from '../history/view.ts'
 
 /** It has begun a reboot, or is off within the time that leaving takes. */
 export function goesDown(view: View, { machine, at }: Pick<EventOf<'unit.state'>, 'machine' | 'at'>): boolean {
@@ -13,3 +16,23 @@ export function goesDown(view: View, { machine, at }: Pick<EventOf<'unit.state'>
 
 const bootsOf = timelinesOf('boot.started', byFleetId)
 const rebootsOf = timelinesOf('reboot.started', byFleetId)
+
+const MAY_DISTURB = [
+  'step.applied',
+  'machine.off',
+  'machine.frozen',
+  'store.member',
+  'store.leader',
+  'store.quorum',
+] as const
+
+/** Something else happened since shortly before the machine began to go down. */
+export function isDisturbed(view: View, { machine, started }: Reboot, until: number): boolean {
+  const from = started.at - view.tuning.callTimeoutMs
+  if (!isCalm(view, from - view.tuning.callTimeoutMs, from - 1)) return true
+  return eventsAmong(view, ...MAY_DISTURB).some((event) => {
+    // a fault takes hold a moment before it is told
+    const at = event.kind === 'step.applied' ? event.at - CLOCK_SLACK_MS : event.at
+    return event.at >= from && at < until && !('machine' in event && event.machine === machine)
+  })
+}

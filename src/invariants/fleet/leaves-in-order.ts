@@ -1,12 +1,11 @@
 import type { EventOf } from '../../history/event.ts'
 import { clock } from '../history/clock.ts'
 import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
-import { eventsAmong } from '../history/kinds.ts'
 import type { Reboot, View } from '../history/view.ts'
-import { isCalm } from '../history/calm.ts'
 import { each, type Invariant } from '../invariant.ts'
 import { offOf } from './by-subject.ts'
 import { copiesAt } from './copies.ts'
+import { isDisturbed } from './going-down.ts'
 import { fleetIdOf, registryAsOf, sharesId } from './registry-history.ts'
 
 interface Departure {
@@ -49,24 +48,4 @@ function* departures(view: View): Generator<Departure> {
     if ([...copiesAt(view, machine).around(off.at)].some(({ end }) => end === undefined || end === off)) continue
     yield { reboot, id, off }
   }
-}
-
-const MAY_DISTURB = [
-  'step.applied',
-  'machine.off',
-  'machine.frozen',
-  'store.member',
-  'store.leader',
-  'store.quorum',
-] as const
-
-/** Something else happened since shortly before the machine began to go down. */
-function isDisturbed(view: View, { machine, started }: Reboot, until: number): boolean {
-  const from = started.at - view.tuning.callTimeoutMs
-  if (!isCalm(view, from - view.tuning.callTimeoutMs, from - 1)) return true
-  return eventsAmong(view, ...MAY_DISTURB).some((event) => {
-    // a fault takes hold a moment before it is told
-    const at = event.kind === 'step.applied' ? event.at - CLOCK_SLACK_MS : event.at
-    return event.at >= from && at < until && !('machine' in event && event.machine === machine)
-  })
 }

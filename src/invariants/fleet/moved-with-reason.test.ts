@@ -12,6 +12,7 @@ describe('moved-with-reason', () => {
     ['that is there', running()],
     ['that has what it requires', running(service('MachineMetadata=zone=a', 'MachineID=m0'))],
     ['whose neighbours have nothing against it', running().create('a.service').run('a.service', 'm0')],
+    ['that a global rival has to spare', running().create('a.service', service('Global=true', `Conflicts=${DB}`))],
     ['that was away long ago', running().lose('m0').join('m0').wait(9_000)],
   ])('is violated by a unit that is taken from a machine %s', (_, story) =>
     breaks(story.displace(DB, 'm0'), 'moved-with-reason', says),

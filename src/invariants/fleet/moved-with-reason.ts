@@ -75,7 +75,8 @@ function mayLeave({ unit, machine: id, version }: Taken, { revision, snapshot }:
   for (const other of jobs.values()) {
     if (other.name === name || other.targetState === 'inactive') continue
     if (other.unit && isReplacedBy(unit, other.unit)) return true
-    if (isThere(other) && isAgainst(unit, other)) return true
+    // a global unit spares the machines that have its rival
+    if (isThere(other) && !other.unit?.requirements.global && isAgainst(unit, other)) return true
   }
   return false
 }

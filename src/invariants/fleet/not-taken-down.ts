@@ -1,5 +1,3 @@
-import { desiredOn } from '../../fleet/placement/desired.ts'
-import { onCall } from '../../fleet/placement/ties.ts'
 import type { Snapshot } from '../../fleet/snapshot.ts'
 import { claimsOn, fencedOf, placeOf, registeredAt } from './by-subject.ts'
 import { goesDown } from './going-down.ts'
@@ -9,6 +7,7 @@ import { clock } from '../history/clock.ts'
 import { behindMs, heardSince, unitOf, versionsDuring, versionsSince } from './registry-history.ts'
 import type { RegistryVersions } from './registry-version.ts'
 import { isSystemdsOwn, type Stop, stopsIn } from './stops.ts'
+import { type Wanted, wantedOn } from './wanted-on.ts'
 import type { View } from '../history/view.ts'
 
 /**
@@ -93,21 +92,4 @@ function isOnCallThroughout(view: View, stop: Stop): boolean {
   }
   const before = versionsDuring(view, Math.min(up.at - behindMs(view), heardSince(view, up.at)), up.at)
   return isOnCall && !before.some(({ snapshot }) => snapshot.jobs.get(unit)?.targetState === 'launched')
-}
-
-/**
- * On call: it is only to be loaded, and one that is to run has systemd start it. Absent: the machine is not in the registry, and so
- * nothing there is about it.
- */
-type Wanted = 'yes' | 'on call' | 'no' | 'absent'
-
-function wantedOn(snapshot: Snapshot, { unit, machine, hash }: Stop): Wanted {
-  if (!snapshot.machines.has(machine)) return 'absent'
-  const job = snapshot.jobs.get(unit)
-  if (job?.unit?.hash !== hash) return 'no'
-  if (job.targetState === 'loaded') return onCall(desiredOn(snapshot, machine).units).has(unit) ? 'on call' : 'no'
-  if (job.targetState !== 'launched') return 'no'
-  // what the machine makes of all its units takes much longer to find out
-  if (job.target !== machine && !job.unit.requirements.global) return 'no'
-  return desiredOn(snapshot, machine).units.has(unit) ? 'yes' : 'no'
 }

@@ -1,8 +1,13 @@
 import { type Copy, copiesAt } from './copies.ts'
-import { placeByFleetId, placeOf, timelinesOf } from './by-subject.ts'
+import { fencedOf, placeByFleetId, placeOf, timelinesOf } from './by-subject.ts'
+import { isDisturbed } from './going-down.ts'
+import { everyUnitOf, fleetIdOf, unitOf } from './registry-history.ts'
+import { isLeftAlone } from './stops.ts'
 import { each, type Invariant } from '../invariant.ts'
 import { clock } from '../history/clock.ts'
+import { heardBy } from '../history/clock-slack.ts'
 import type { Reboot, View } from '../history/view.ts'
+import type { Violation } from '../verdict.ts'
 
 interface Running {
   readonly reboot: Reboot
@@ -18,20 +23,48 @@ export const stoppedBeforeReboot: Invariant = {
   promise: 'A machine that reboots by itself stops its units first.',
   nature: 'safety',
   cases: 'running unit',
-  judge: (view) =>
-    each(runningAtReboots(view), ({ reboot: { machine, started }, copy: { unit, up, end } }) => {
-      if (end?.kind !== 'machine.off' || end.why !== 'reboot') return undefined
-      if (end.at - started.at >= (view.tuning.fleet?.drainMs ?? 0)) return undefined
-      // The machine may have shown that it stops, though nobody saw its process end any more.
-      const place = placeByFleetId({ unit, machine }, view)
-      if (shownOf(view, place).hasBetween(started.at, end.at)) return undefined
-      return {
-        says: `${machine} rebooted at ${clock(end.at)} while ${unit} ran, which it had not stopped.`,
-        at: end.at,
-        events: [up.id, started.id, end.id],
-      }
-    }),
+  judge: (view) => each(runningAtReboots(view), (running) => leftRunning(view, running) ?? cutShort(view, running)),
 }
+
+function leftRunning(
+  view: View,
+  { reboot: { machine, started }, copy: { unit, up, end } }: Running,
+): Violation | undefined {
+  if (end?.kind !== 'machine.off' || end.why !== 'reboot') return undefined
+  if (end.at - started.at >= (view.tuning.fleet?.drainMs ?? 0)) return undefined
+  // The machine may have shown that it stops, though nobody saw its process end any more.
+  if (shownOf(view, placeByFleetId({ unit, machine }, view)).hasBetween(started.at, end.at)) return undefined
+  return {
+    says: `${machine} rebooted at ${clock(end.at)} while ${unit} ran, which it had not stopped.`,
+    at: end.at,
+    events: [up.id, started.id, end.id],
+  }
+}
+
+/** It was killed, and had not been asked to end, or not been given its time. Where anything else went on, a fence may have done it. */
+function cutShort(view: View, { reboot, copy: { unit, up, end } }: Running): Violation | undefined {
+  const { machine, started } = reboot
+  if (end?.kind !== 'unit.down' || end.how !== 'killed by SIGKILL') return undefined
+  const [file, id] = [unitOf(view, unit, up.hash), fleetIdOf(view, machine)]
+  if (!file || id === undefined || !isLeftAlone(view, file) || isDisturbed(view, reboot, end.at)) return undefined
+  if (fencedOf(view, id).hasBetween(up.at, heardBy(view, end.at))) return undefined
+  const shown = shownOf(view, placeOf({ unit, machine: id })).between(up.at, end.at)
+  const asked = [...shown].find(({ sub }) => sub === 'stop-sigterm')
+  const { drainMs = 0, stopTimeoutMs = 0 } = view.tuning.fleet ?? {}
+  const dueAt = Math.min(started.at + drainMs, (asked?.at ?? Infinity) + stopTimeoutMs)
+  const isEarly = end.at < dueAt - view.tuning.callTimeoutMs
+  if (!isEarly && (asked !== undefined || end.asked === true || mayWaitItsTurn(view))) return undefined
+  const how = isEarly ? `though it had until ${clock(dueAt)} to stop` : 'and had not asked it to stop'
+  return {
+    says: `${machine} killed ${unit} at ${clock(end.at)} for its reboot, ${how}.`,
+    at: end.at,
+    events: [up.id, started.id, end.id],
+  }
+}
+
+/** systemd stops a unit only when those are gone that come after it. */
+const mayWaitItsTurn = (view: View): boolean =>
+  everyUnitOf(view).some(({ options }) => options.some(({ name }) => name === 'After' || name === 'Before'))
 
 function* runningAtReboots(view: View): Generator<Running> {
   if (view.tuning.fleet === undefined) return

@@ -80,6 +80,6 @@ function* untold(view: View, { unit, machine: host, up, end }: Copy): Generator<
 const HARMLESS: ReadonlySet<string> = new Set(['Description', 'ExecStart', 'Restart'])
 
 /** Whether systemd stops the unit only when it is told to. */
-const isLeftAlone = (view: View, { name: unit, options }: Unit): boolean =>
+export const isLeftAlone = (view: View, { name: unit, options }: Unit): boolean =>
   options.every(({ section, name }) => section.startsWith('X-') || HARMLESS.has(name)) &&
   !everyUnitOf(view).some((other) => tiesOf(other).rivals.includes(unit))

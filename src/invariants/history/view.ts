@@ -72,6 +72,13 @@ export interface WantedState {
   readonly state: TargetState | 'destroyed'
 }
 
+/** One key of a machine's metadata. Null: it is taken away. */
+export interface SetKey {
+  readonly machine: MachineId
+  readonly key: string
+  readonly value: string | null
+}
+
 /** What whoever wrote the schedule said of its units and releases. */
 export interface Expected {
   /** The unit that a step is to start, by the step's number. */
@@ -88,6 +95,8 @@ export interface Expected {
   readonly states: ReadonlyMap<number, WantedState>
   /** The units whose files operators bring, by the step's number. */
   readonly files: ReadonlyMap<number, BroughtFile>
+  /** The metadata that operators set, by the step's number. */
+  readonly metadata: ReadonlyMap<number, SetKey>
   /** What operators ask of the update server, by the step's number. */
   readonly releases: ReadonlyMap<number, AskedOfReleases>
   /** The server that a step makes stand still, by the step's number. Of machines the world tells that. */
@@ -106,6 +115,7 @@ const NOTHING_EXPECTED: Expected = {
   asked: new Map(),
   states: new Map(),
   files: new Map(),
+  metadata: new Map(),
   releases: new Map(),
   hungServers: new Map(),
   lingersMs: new Map(),

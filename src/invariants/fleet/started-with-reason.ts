@@ -1,0 +1,83 @@
+import { tiesOf } from '../../fleet/placement/ties.ts'
+import type { Unit } from '../../fleet/unit.ts'
+import type { MachineId } from '../../history/event.ts'
+import { clock } from '../history/clock.ts'
+import { heardBy } from '../history/clock-slack.ts'
+import { toldBy } from '../history/told-by.ts'
+import type { View } from '../history/view.ts'
+import { each, type Invariant } from '../invariant.ts'
+import { fencedOf, timelinesOf } from './by-subject.ts'
+import { copiesOf, type Copy } from './copies.ts'
+import { everyUnitOf, fleetIdOf, heardSince, registryDuring, sharesId, unitOf } from './registry-history.ts'
+import { wantedOn } from './wanted-on.ts'
+
+/** A process that ended by itself, and the next one of the same file on the same machine. */
+interface Rerun {
+  readonly ended: Copy & { readonly end: NonNullable<Copy['end']> }
+  readonly again: Copy
+  readonly file: Unit
+  /** Of the machine in the registry. */
+  readonly id: MachineId
+}
+
+/**
+ * A migration that runs twice does harm, and whether a service that fails is tried again is for its file to say. Source: coreos/fleet
+ * #1091 (such a unit stays launched), #1135 (failed units that were started again and again).
+ */
+export const startedWithReason: Invariant = {
+  id: 'started-with-reason',
+  promise: 'A unit that has ended by itself is run again only if somebody asks for that, or its file does.',
+  nature: 'safety',
+  cases: 'repeated start',
+  judge: (view) =>
+    each(rerunsIn(view), (rerun) => {
+      if (isSystemdsOwn(view, rerun.file) || hasForgotten(view, rerun) || wasAskedAnew(view, rerun)) return undefined
+      const { ended, again } = rerun
+      return {
+        says: `${again.machine} ran ${again.unit} again at ${clock(again.up.at)}, which had ended there at ${clock(ended.end.at)}, and nobody had asked for that.`,
+        at: again.up.at,
+        events: [ended.up.id, ended.end.id, again.up.id],
+      }
+    }),
+}
+
+function* rerunsIn(view: View): Generator<Rerun> {
+  const last = new Map<string, Copy>()
+  for (const again of copiesOf(view)) {
+    const { machine, unit, up } = again
+    const before = last.get(`${unit} ${machine}`)
+    last.set(`${unit} ${machine}`, again)
+    const end = before?.end
+    if (!before || end?.kind !== 'unit.down' || end.asked === true || !end.how.startsWith('exited')) continue
+    const [file, id] = [unitOf(view, unit, up.hash), fleetIdOf(view, machine)]
+    if (before.up.hash !== up.hash || !file || id === undefined || sharesId(view, machine)) continue
+    yield { ended: { ...before, end }, again, file, id }
+  }
+}
+
+/** systemd restarts it, runs several commands for it, or starts it for the sake of another unit. */
+function isSystemdsOwn(view: View, file: Unit): boolean {
+  const values = (option: string) => file.options.flatMap(({ name, value }) => (name === option ? [value] : []))
+  const commands = values('ExecStart')
+  if (commands.slice(commands.lastIndexOf('') + 1).length > 1 || /\s;\s/.test(commands.join())) return true
+  if ((values('Restart').at(-1) ?? 'no') !== 'no' || values('Type').at(-1) === 'forking') return true
+  return tiesOf(file).follows.length > 0 || everyUnitOf(view).some((other) => tiesOf(other).starts.includes(file.name))
+}
+
+const daemonsOf = timelinesOf('fleet.started', toldBy)
+
+/** A new daemon cannot tell whether a start ever was under way, and a machine that gave its units up begins anew with them. */
+function hasForgotten(view: View, { ended, again, file, id }: Rerun): boolean {
+  const [from, until] = [ended.up.at - view.tuning.callTimeoutMs, heardBy(view, again.up.at)]
+  const isFenced = !file.requirements.global && fencedOf(view, id).hasBetween(from, until)
+  return isFenced || daemonsOf(view, again.machine).hasBetween(from, until)
+}
+
+/** In all that the machine may have heard since the first start, the unit was not to run there at some time, or was made anew. */
+function wasAskedAnew(view: View, { ended, again, file, id }: Rerun): boolean {
+  const place = { unit: file.name, machine: id, hash: file.hash }
+  const since = registryDuring(view, heardSince(view, ended.up.at), heardBy(view, again.up.at))
+  const wanted = since.map((registry) => wantedOn(registry, place))
+  const first = wanted.indexOf('yes')
+  return first < 0 || wanted.slice(first).some((word) => word !== 'yes' && word !== 'absent')
+}
