@@ -2,7 +2,7 @@ import { tiesOf } from '../../fleet/placement/ties.ts'
 import type { Unit } from '../../fleet/unit.ts'
 import type { MachineId } from '../../history/event.ts'
 import { clock } from '../history/clock.ts'
-import { heardBy } from '../history/clock-slack.ts'
+import { CLOCK_SLACK_MS, heardBy } from '../history/clock-slack.ts'
 import { toldBy } from '../history/told-by.ts'
 import type { View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
@@ -73,11 +73,13 @@ function hasForgotten(view: View, { ended, again, file, id }: Rerun): boolean {
   return isFenced || daemonsOf(view, again.machine).hasBetween(from, until)
 }
 
-/** In all that the machine may have heard since the first start, the unit was not to run there at some time, or was made anew. */
+/** In all that the machine may have heard since the first start, the unit was not to run there at some time; or its claim was gone. */
 function wasAskedAnew(view: View, { ended, again, file, id }: Rerun): boolean {
   const place = { unit: file.name, machine: id, hash: file.hash }
   const since = registryDuring(view, heardSince(view, ended.up.at), heardBy(view, again.up.at))
   const wanted = since.map((registry) => wantedOn(registry, place))
   const first = wanted.indexOf('yes')
+  const ran = registryDuring(view, ended.up.at + CLOCK_SLACK_MS, again.up.at)
+  if (!file.requirements.global && ran.some(({ claims }) => claims.get(file.name) !== id)) return true
   return first < 0 || wanted.slice(first).some((word) => word !== 'yes' && word !== 'absent')
 }
