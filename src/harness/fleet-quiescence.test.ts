@@ -31,14 +31,6 @@ const logger = (...machines: readonly string[]) => {
   return story
 }
 
-/** All three machines stop the logger. */
-function ended(story: FleetStory): FleetStory {
-  for (const machine of ['m0', 'm1', 'm2']) {
-    story.shows(LOGGER, machine, 'deactivating', 'stop-sigterm').down(LOGGER, machine).load(LOGGER, machine)
-  }
-  return story
-}
-
 /** The leader's key and what stands in it are of m0. */
 const leaderless = (story: FleetStory): FleetStory => {
   story.txn(['/_coreos.com/fleet/lease/engine-leader', undefined])
@@ -137,24 +129,6 @@ describe('units are at rest', () => {
       'db.service was killed on m0, and not started again',
     ],
     [
-      'before a global unit that was stopped and started has run again',
-      ended(logger('m0', 'm1', 'm2').set(LOGGER, 'loaded'))
-        .set(LOGGER, 'launched')
-        .runGlobal(LOGGER, 'm0')
-        .runGlobal(LOGGER, 'm2'),
-      'logger.service was stopped on m1, and not started again',
-    ],
-    [
-      'before one that was started while it stopped, and has kept its claim, has run again',
-      running()
-        .set(DB, 'loaded')
-        .shows(DB, 'm0', 'deactivating', 'stop-sigterm')
-        .set(DB, 'launched')
-        .down(DB, 'm0')
-        .load(DB, 'm0'),
-      'db.service was stopped on m0, and not started again',
-    ],
-    [
       'before a machine that came back soon has run its unit again',
       running().off('m0', 'power-cut').back('m0').load(DB, 'm0'),
       'db.service was never started on m0',
@@ -211,24 +185,6 @@ describe('units are at rest', () => {
     expect(pendingWork(story)).toBe(why)
     expect(quiescenceOf(story).isQuiet(new Set())).toBe(false)
   })
-})
-
-describe('a unit that was stopped and started', () => {
-  const stoppedOnOrder = (text: string) =>
-    new FleetStory()
-      .create(DB, text)
-      .run(DB, 'm0')
-      .set(DB, 'loaded')
-      .shows(DB, 'm0', 'deactivating', 'stop-sigterm')
-      .down(DB, 'm0')
-      .load(DB, 'm0')
-      .set(DB, 'launched')
-
-  test('may end by itself once it has run again', () =>
-    expect(pendingWork(stoppedOnOrder(PLAIN).starts(DB, 'm0').down(DB, 'm0').load(DB, 'm0'))).toBeUndefined())
-
-  test('is not waited for where systemd may have stopped it with another', () =>
-    expect(pendingWork(stoppedOnOrder(`[Unit]\nPartOf=a.service\n\n${PLAIN}`))).toBeUndefined())
 })
 
 describe('a machine that never comes back', () => {

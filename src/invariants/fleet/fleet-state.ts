@@ -2,23 +2,20 @@
 // that it can be kept while a run goes on.
 
 import type { Event, EventOf, MachineId } from '../../history/event.ts'
-import { claimsOf } from '../../fleet/placement/claims-of.ts'
 import { concernedBy } from '../../fleet/placement/concerns.ts'
 import { Planner } from '../../fleet/placement/planner.ts'
-import { desiredOn, type DesiredUnit } from '../../fleet/placement/desired.ts'
-import { lacksUnit, onCall, tiesOf } from '../../fleet/placement/ties.ts'
 import { parseKey } from '../../fleet/registry/parse-key.ts'
 import { RegistryReplay } from '../../fleet/registry/replay.ts'
 import type { Snapshot } from '../../fleet/snapshot.ts'
 import type { Topology } from '../../machine/topology.ts'
 import { toldBy } from '../history/told-by.ts'
 import { readByJudge } from '../rules/requirements.ts'
+import { pendingOn } from './pending-on.ts'
 import { sharedIdsIn } from './registry-history.ts'
 import { ShownUnits } from './shown-units.ts'
 import { UnitProcesses } from './unit-processes.ts'
 import { type Mismatch, type Truth, UnitRecords } from './unit-records.ts'
 
-type Shown = EventOf<'unit.state'>
 type StoreEvent = EventOf<'store.put' | 'store.deleted'>
 
 /** Is told of every write of the store, and says whether that was about the registry. */
@@ -230,74 +227,8 @@ export class FleetState {
     }
   }
 
-  *#pendingOn(id: MachineId): Generator<string> {
-    const { units, unknown } = desiredOn(this.snapshot, id)
-    const called = onCall(units)
-    const mayRun = (name: string): boolean => units.get(name)?.targetState === 'launched' || called.has(name)
-    const shown = this.#shown.all.get(id)
-    for (const { unit: name, hash } of this.#processes.on(id)) {
-      if (unknown.includes(name) || (mayRun(name) && units.get(name)?.unit.hash === hash)) continue
-      yield `a process of ${name}${mayRun(name) ? ', from another file,' : ''} still runs on ${id}`
-    }
-    for (const wanted of units.values()) {
-      const { name } = wanted.unit
-      const lacks = lacksUnit(wanted.unit, (other) => units.has(other))
-      const why = this.#pendingFor(wanted, id, shown?.get(name), { isCalled: called.has(name), lacks })
-      if (why !== undefined) yield why
-    }
-    for (const name of claimsOf(this.snapshot, id)) {
-      if (!mayRun(name) && !unknown.includes(name)) yield `${id} has not given ${name} back`
-    }
-    for (const name of shown?.keys() ?? []) {
-      if (!units.has(name) && !unknown.includes(name)) yield `${name} is still loaded on ${id}`
-    }
-  }
-
-  #pendingFor(
-    { unit, targetState }: DesiredUnit,
-    id: MachineId,
-    state: Shown | undefined,
-    { isCalled, lacks }: { readonly isCalled: boolean; readonly lacks: boolean },
-  ): string | undefined {
-    const { name, hash, requirements } = unit
-    if (state === undefined || state.hash !== hash) return `${name} is not loaded on ${id}`
-    if (targetState === 'loaded' && isCalled) return undefined // it comes and goes with others, or whenever its timer says
-    if (isStartingOrStopping(state)) return `${name} is ${state.active} on ${id}`
-    if (targetState === 'loaded') return state.active === 'active' ? `${name} still runs on ${id}` : undefined
-    if (!requirements.global && this.snapshot.claims.get(name) !== id) return `${name} has not started on ${id}`
-    if (!name.endsWith('.service')) return undefined // only services have main processes
-    if (lacks) return undefined // systemd starts it only where the others are
-    if (isAtRest(state) && this.#processes.isFenced(id, name))
-      return `${name} was killed on ${id}, and not started again`
-    if (!REFUSED.has(state.load) && isAtRest(state) && !this.#wasRefused(state)) {
-      if (!this.#processes.hasRun(id, name)) return `${name} was never started on ${id}`
-      // one that follows another may have been stopped with that, and its machine never heard of the order
-      if (this.#processes.wasStopped(id, name) && tiesOf(unit).follows.length === 0)
-        return `${name} was stopped on ${id}, and not started again`
-    }
-    return isRunning(state) && !this.#processes.runs(id, name)
-      ? `${name} is said to run on ${id}, and does not`
-      : undefined
-  }
-
-  /**
-   * systemd refuses to start a service that hit its start limit, and goes on showing it as failed. Only the registry tells
-   * that the machine has tried.
-   */
-  #wasRefused({ machine, unit, active }: Shown): boolean {
-    return active === 'failed' && this.#records.of(machine, unit)?.launched === true
+  #pendingOn(id: MachineId): Generator<string> {
+    const [processes, records] = [this.#processes, this.#records]
+    return pendingOn({ snapshot: this.snapshot, shown: this.#shown.all.get(id), processes, records }, id)
   }
 }
-
-/** systemd does not start a unit whose file it cannot use. */
-const REFUSED: ReadonlySet<string> = new Set(['bad-setting', 'error'])
-
-const isAtRest = ({ active }: Shown): boolean => active === 'inactive' || active === 'failed'
-
-const isRunning = ({ active, sub }: Shown): boolean => active === 'active' && sub === 'running'
-
-/**
- * Whether a unit is being started or stopped. A service that waits for its automatic restart is not: it may loop for ever.
- */
-const isStartingOrStopping = ({ active, sub }: Shown): boolean =>
-  active === 'deactivating' || (active === 'activating' && sub !== 'auto-restart')

@@ -1,0 +1,31 @@
+// A unit that was stopped and started is at rest like one that has done its work, and has not done it.
+
+import { expect, test } from '@jest/globals'
+import { FleetState } from './fleet-state.ts'
+import { FleetStory, GLOBAL, PLAIN } from './fleet-story-fixture.ts'
+
+const DB = 'db.service'
+
+function pendingWork({ setting, events }: FleetStory): string | undefined {
+  const state = new FleetState(setting.topology)
+  for (const event of events) state.see(event)
+  return state.firstPending(() => false)
+}
+
+const running = (text = PLAIN) => new FleetStory(1).create(DB, text).run(DB, 'm0')
+const stopping = (story: FleetStory) => story.set(DB, 'loaded').shows(DB, 'm0', 'deactivating', 'stop-sigterm')
+const over = (story: FleetStory) => story.down(DB, 'm0').load(DB, 'm0')
+const stoppedAndStarted = (story: FleetStory) => over(stopping(story)).set(DB, 'launched')
+
+test.each<[string, FleetStory]>([
+  ['that is global', stoppedAndStarted(new FleetStory(1).create(DB, GLOBAL).runGlobal(DB, 'm0'))],
+  ['that was started while it stopped, and has kept its claim', over(stopping(running()).set(DB, 'launched'))],
+])('one %s has to run again', (_, story) =>
+  expect(pendingWork(story)).toBe('db.service was stopped on m0, and not started again'),
+)
+
+test('it may end by itself once it has', () =>
+  expect(pendingWork(over(stoppedAndStarted(running()).starts(DB, 'm0')))).toBeUndefined())
+
+test('it is not waited for where systemd may have stopped it with another', () =>
+  expect(pendingWork(stoppedAndStarted(running(`[Unit]\nPartOf=a.service\n\n${PLAIN}`)))).toBeUndefined())
