@@ -21,7 +21,7 @@ import { diskInDoubt, failsAfterOthers, powerFailsAgain, replacedAfterFallback }
 import { movedAndBack } from './other-channel-arbitrary.ts'
 import { delayed } from './releases-arbitrary.ts'
 import type { Schedule, Step } from './schedule.ts'
-import { relabelled, withdrawnAfterAll } from './second-thoughts-arbitrary.ts'
+import { contradicted, otherWindow, relabelled, withdrawnAfterAll } from './second-thoughts-arbitrary.ts'
 import { RESTART_MS, waysIn } from './ways.ts'
 import { wrongClocks } from './wrong-clocks-arbitrary.ts'
 
@@ -79,6 +79,8 @@ const STORIES: readonly (readonly [Story, Share])[] = [
   [(schedule, chance) => afterBadRelease(schedule, scattered(chance + 61)), publishing(oneIn(2, 60))],
   [withdrawnAfterAll, publishing(oneIn(6, 60, 1))],
   [failsAfterOthers, lots(5)],
+  [contradicted, oneIn(6, 60, 3)],
+  [otherWindow, lots(9)],
   [askedElsewhere, oneIn(8, 64, 0)],
   [backAsGivenUp, oneIn(8, 64, 1)],
   [outOfTheBlue, oneIn(8, 64, 2)],

@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals'
 import { QUICK_UPDATES } from '../machine/tuning.ts'
 import { cluster } from './arbitrary.ts'
 import type { Schedule, Step } from './schedule.ts'
-import { relabelled, withdrawnAfterAll } from './second-thoughts-arbitrary.ts'
+import { contradicted, otherWindow, relabelled, withdrawnAfterAll } from './second-thoughts-arbitrary.ts'
 
 const scheduleOf = (...steps: readonly Step[]): Schedule => ({
   ...({ seatrial: 'schedule', version: 1, seed: 1 } as const),
@@ -39,3 +39,21 @@ test('after a release that does not boot the next is as bad, and is withdrawn on
     { do: 'publish', version: '1.9.0', behaviour: 'hangs', when: { on: 'update.rolled-back', machine: 'm0' } },
     { do: 'withdraw', version: '1.9.0', when: { on: 'update.rolled-back', machine: 'm0', nth: 2 } },
   ]))
+
+test.each<[Step, readonly object[]]>([
+  [{ ...PUBLISH, do: 'promote', channel: 'beta' }, [{ do: 'blacklist', version: '1.1.0', channels: ['beta'] }]],
+  [{ when: { at: 5 }, do: 'mark-floor', version: '1.1.0', reason: 'why' }, [{ do: 'withdraw', version: '1.1.0' }]],
+  [{ when: { at: 5 }, do: 'withdraw', version: '1.1.0' }, [{ ...PUBLISH, when: { at: 1_005 } }]],
+  [
+    { when: { at: 5 }, do: 'set-policy', track: 'alpha', policy: { safeMode: true } },
+    [{ updatesEnabled: false }, { safeMode: true }, { updatesEnabled: true }].map((policy) => ({ policy })),
+  ],
+])('%j is contradicted', (step, others) => expect(contradicted(scheduleOf(PUBLISH, step), 0)).toMatchObject(others))
+
+test('only a machine that has a window is given another one', () => {
+  const plain = scheduleOf()
+  const window = { start: '4:00', length: '1h' }
+  const machines = plain.topology.machines.map((spec) => (spec.id === 'm1' ? { ...spec, window } : spec))
+  expect(otherWindow(plain, 0)).toEqual([])
+  expect(otherWindow({ ...plain, topology: { machines } }, 0)).toMatchObject([{ do: 'configure', machine: 'm1' }])
+})

@@ -6,6 +6,7 @@ import { nextVersion } from '../actions/versions.ts'
 import { firstFleetOf } from '../machine/topology.ts'
 import { turnMs } from '../machine/tuning.ts'
 import { below, oneOf } from './chance.ts'
+import { delayed } from './releases-arbitrary.ts'
 import type { Schedule, Step, When } from './schedule.ts'
 
 /** A machine is put into a zone, gets a second key, and is put into another zone or into none. */
@@ -58,4 +59,46 @@ export function withdrawnAfterAll({ topology, tuning, steps }: Schedule, chance:
     ...(below(2, chance, 84) === 0 ? [] : [barred(2, [])]),
     { when: after(1, 3 * callTimeoutMs + below(turnMs(tuning), chance, 85)), do: 'withdraw', version },
   ]
+}
+
+/** One of the requests about releases meets another that goes against it. */
+export function contradicted(schedule: Schedule, chance: number): readonly Step[] {
+  const stories = schedule.steps.map((step) => against(step, schedule)).filter(({ length }) => length > 0)
+  // by kind first: most of them are promotions
+  const kinds = [...Map.groupBy(stories, ([first]) => first?.do).values()]
+  return oneOf(oneOf(kinds, chance, 86) ?? [], chance, 87) ?? []
+}
+
+function against(step: Step, { steps, tuning: { callTimeoutMs } }: Schedule): readonly Step[] {
+  const later = (calls: number): When => delayed(step.when, Math.ceil(calls * callTimeoutMs))
+  switch (step.do) {
+    case 'promote':
+      return [{ when: step.when, do: 'blacklist', version: step.version, channels: [step.channel] }]
+    case 'mark-floor':
+      return [{ when: later(1.5), do: 'withdraw', version: step.version }]
+    case 'withdraw': {
+      const published = steps.find((other) => other.do === 'publish' && other.version === step.version)
+      return published ? [{ ...published, when: later(1) }] : []
+    }
+    case 'set-policy': {
+      if (step.policy.updatesEnabled !== undefined) return []
+      const enabled = (calls: number, updatesEnabled: boolean): Step => ({
+        ...step,
+        when: later(calls),
+        policy: { updatesEnabled },
+      })
+      return [enabled(0.5, false), { ...step, when: later(1) }, enabled(1.5, true)]
+    }
+    default:
+      return []
+  }
+}
+
+/** A machine that came with a reboot window is given another one, which is open for most of the day. */
+export function otherWindow({ topology, tuning }: Schedule, chance: number): readonly Step[] {
+  const windowed = topology.machines.filter(({ window, channel, spare }) => window && channel !== undefined && !spare)
+  const { id: machine, channel } = oneOf(windowed, chance, 88) ?? {}
+  if (machine === undefined) return []
+  const when = { at: below(4 * tuning.callTimeoutMs, chance, 89) }
+  return [{ when, do: 'configure', machine, channel, window: { start: '0:00', length: '23h' } }]
 }
