@@ -21,7 +21,7 @@ export function askedOfReleases(step: Step): AskedOfReleases | undefined {
     case 'publish': {
       const { version, channel } = step
       return {
-        about: `${version} on ${channel}`,
+        about: [`${version} on ${channel}`],
         isDone: (catalogue) => hasStood(catalogue, version, channel),
         isInOrder: (catalogue) =>
           CHANNEL_ORDER.indexOf(channel) <= 0 &&
@@ -32,7 +32,7 @@ export function askedOfReleases(step: Step): AskedOfReleases | undefined {
     case 'promote': {
       const { version, channel } = step
       return {
-        about: `${version} on ${channel}`,
+        about: [`${version} on ${channel}`],
         isDone: (catalogue) => hasStood(catalogue, version, channel),
         isInOrder(catalogue) {
           const [release, before] = [packageOf(catalogue, version), CHANNEL_ORDER[CHANNEL_ORDER.indexOf(channel) - 1]]
@@ -50,7 +50,7 @@ export function askedOfReleases(step: Step): AskedOfReleases | undefined {
     case 'withdraw': {
       const { version } = step
       return {
-        about: `${version} withdrawn`,
+        about: [`${version} withdrawn`],
         isDone: (catalogue) => packageOf(catalogue, version)?.withdrawn === true,
         isInOrder: (catalogue) => packageOf(catalogue, version) !== undefined,
       }
@@ -58,7 +58,7 @@ export function askedOfReleases(step: Step): AskedOfReleases | undefined {
     case 'blacklist': {
       const { version, channels } = step
       return {
-        about: `${version} barred`,
+        about: [`${version} barred`],
         isDone: (catalogue) => isSameSet(packageOf(catalogue, version)?.blacklistedChannels ?? [], channels),
         isInOrder: mayBeRefused,
       }
@@ -66,7 +66,7 @@ export function askedOfReleases(step: Step): AskedOfReleases | undefined {
     case 'mark-floor': {
       const { version } = step
       return {
-        about: `${version} as a floor`,
+        about: [`${version} as a floor`],
         isDone(catalogue) {
           const release = packageOf(catalogue, version)
           return release?.floor !== undefined || release?.withdrawn === true // nobody can pass through that
@@ -77,7 +77,7 @@ export function askedOfReleases(step: Step): AskedOfReleases | undefined {
     case 'set-policy': {
       const { track, policy } = step
       return {
-        about: `the policy of ${track}`,
+        about: Object.keys(policy).map((field) => `${field} of ${track}`),
         isDone: (catalogue) => isInForce(policy, groupOf(catalogue, track)?.policy),
         // office hours may lack their time zone, and a channel may have releases that are not signed
         isInOrder: (catalogue) =>
@@ -90,7 +90,7 @@ export function askedOfReleases(step: Step): AskedOfReleases | undefined {
     case 'add-channel': {
       const { channel } = step
       return {
-        about: `the channel ${channel}`,
+        about: [`the channel ${channel}`],
         isDone: (catalogue) => channelOf(catalogue, channel) !== undefined && groupOf(catalogue, channel) !== undefined,
         isInOrder: (catalogue) => groupOf(catalogue, channel) === undefined,
       }

@@ -44,8 +44,8 @@ export interface Attempt {
 
 /** What an operator asks of the catalogue of releases. */
 export interface AskedOfReleases {
-  /** What it speaks of: only a later request about the same may undo it. */
-  readonly about: string
+  /** What it speaks of: only a later request about one of the same things may undo it. */
+  readonly about: readonly string[]
   /** Whether the catalogue is as was asked. */
   readonly isDone: (catalogue: Catalogue) => boolean
   /** Whether there is nothing in the catalogue for which it may be refused. */

@@ -5,6 +5,8 @@ export interface PlainConf {
   readonly channel?: string | null | undefined
   readonly strategy?: string | undefined
   readonly hasWindow: boolean
+  /** Of that window, as it was written, where that is known. Its start may be written in many ways. */
+  readonly windowLength?: string | undefined
 }
 
 const KNOWN: ReadonlySet<string | undefined> = new Set(

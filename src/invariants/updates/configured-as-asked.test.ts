@@ -38,6 +38,14 @@ describe('a machine goes by the file that it was given last', () => {
       /by the channel stable, and it was to follow none\.$/,
     ],
     [
+      'it keeps the window that it had',
+      new Desk().ask({ ...BETA, window: { start: '0:00', length: '23h' } }, 'ok', (story) => {
+        const window = { start: '4:00', length: '1h' }
+        story.tell('m0', { kind: 'machine.configured', machine: 'm0', channel: 'beta', strategy: 'reboot', window })
+      }),
+      /by another reboot window than it was given\.$/,
+    ],
+    [
       'the file is gone after a boot',
       new Desk().ask(OFF, 'ok', goesBy({ strategy: 'off' })).then(goesBy()),
       /by the strategy reboot, and it was given off\.$/,

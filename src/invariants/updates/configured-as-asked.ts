@@ -83,8 +83,8 @@ function differenceFrom(
   ]
   if (channel !== follows) return `the channel ${channel ?? '(none)'}, and it was to follow ${follows ?? 'none'}`
   if (strategy !== reboots) return `the strategy ${strategy}, and it was given ${reboots}`
-  if (conf.hasWindow ? window === null : JSON.stringify(window) !== JSON.stringify(spec.window ?? null)) {
-    return 'another reboot window than it was given'
-  }
-  return undefined
+  const isItsWindow = conf.hasWindow
+    ? window !== null && (conf.windowLength ?? window.length) === window.length
+    : JSON.stringify(window) === JSON.stringify(spec.window ?? null)
+  return isItsWindow ? undefined : 'another reboot window than it was given'
 }

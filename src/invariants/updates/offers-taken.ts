@@ -1,7 +1,10 @@
 import type { EventOf, MachineId } from '../../history/event.ts'
 import { GOES_ON } from '../../updates/omaha/codes.ts'
+import { isCalm } from '../history/calm.ts'
 import { clock } from '../history/clock.ts'
+import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
 import { eventsAmong } from '../history/kinds.ts'
+import { memoised } from '../history/memo.ts'
 import type { View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
 import { newer } from './releases.ts'
@@ -17,11 +20,36 @@ export const offersTaken: Invariant = {
   nature: 'safety',
   cases: 'first offer',
   judge: (view) =>
-    each(firstOffers(view), ({ checked: { machine, version, why, at, id }, isPending }) => {
+    each(firstOffers(view), ({ checked, isPending }) => {
+      const { machine, version, at, id } = checked
+      const why = checked.why ?? (isPassedOver(view, checked) ? 'it merely asked again' : undefined)
       if (why === undefined || why === GOES_ON || isPending) return undefined
       const says = `${machine} was offered ${version} for the first time at ${clock(at)}, and did not begin it: ${why}.`
       return { says, at, events: [id] }
     }),
+}
+
+/** What a machine may have come to after an offer: the next check, or anything that is to do with an update or its engine. */
+const NEXT = [
+  'update.checked',
+  'slot.writing',
+  'update.failed',
+  'update.refused',
+  'update.installed',
+  'machine.configured',
+] as const
+
+const nextOf = memoised((view) => {
+  const byMachine = Map.groupBy(eventsAmong(view, ...NEXT), ({ machine }) => machine)
+  return new Map(
+    [...byMachine.values()].flatMap((events) => events.map((event, index) => [event.id, events[index + 1]])),
+  )
+})
+
+/** It gave no reason, and nothing was in its way. */
+function isPassedOver(view: View, { id, at }: EventOf<'update.checked'>): boolean {
+  const next = nextOf(view).get(id)
+  return next?.kind === 'update.checked' && next.at > at + CLOCK_SLACK_MS && isCalm(view, at, next.at)
 }
 
 interface FirstOffer {

@@ -58,7 +58,7 @@ describe('releases-kept', () => {
       .offer({ ...catalogue, packages })
       .judged()
     expect(says(judgement, 'releases-kept')).toMatch(
-      /alpha offers 2\.0\.0 since, which was barred from it or withdrawn\.$/,
+      /^alpha offers 2\.0\.0 since 00:00\.0, which was barred from it or withdrawn\.$/,
     )
   })
 
@@ -79,6 +79,12 @@ describe('releases-kept', () => {
     const judgement = limited.then((story) => story.policy({ maxUpdatesPerPeriod: 9 })).judged()
     expect(violatedBy(judgement)).toEqual(['releases-kept'])
     expect(says(judgement, 'releases-kept')).toMatch(/done, and since 00:0\d\.\d it was not\.$/)
+  })
+
+  test('is violated by a group that was paused, and goes on when its limit is changed', () => {
+    const paused = published().ask(STOP, 'ok', (story) => story.policy({ updatesEnabled: false }))
+    paused.ask(LIMIT, 'ok', (story) => story.policy({ maxUpdatesPerPeriod: 1, updatesEnabled: true }))
+    expect(violatedBy(paused.judged())).toEqual(['releases-kept'])
   })
 
   test('holds where somebody asked for something else, or may have', () => {

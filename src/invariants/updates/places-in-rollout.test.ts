@@ -123,6 +123,18 @@ describe('offers-taken', () => {
       /^m0 was offered 3\.0\.0 for the first time at 00:00\.0, and did not begin it: the payload may not be downloaded again yet\.$/,
     ))
 
+  test('is violated by a machine that says nothing against an offer, and asks again', () => {
+    const twice = offered()
+      .phase('storm')
+      .wait(5_000)
+      .checked('m0', 'update', '2.0.0')
+      .wait(700)
+      .checked('m0', 'update', '2.0.0')
+    expect(about(twice.judged(), 'offers-taken')).toMatchObject({
+      violation: { says: expect.stringMatching(/it merely asked again\.$/) },
+    })
+  })
+
   test('holds for one that it knows, and while a newer one waits for its reboot', () => {
     const known = putOff(offered().checked('m0', 'update', '2.0.0'), '2.0.0')
     expect(about(known.judged(), 'offers-taken')).toEqual({ kind: 'holds', judged: 1 })

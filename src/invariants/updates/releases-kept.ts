@@ -42,7 +42,10 @@ const asAsked = (view: View): Counted =>
     }
   })
 
-/** Whoever withdraws one release has not withdrawn those before it: a channel goes back to the newest that it may still offer. */
+/**
+ * A channel comes to no release that it may not offer. And whoever withdraws one has not withdrawn those before it: the channel goes back
+ * to the newest that it may still offer.
+ */
 function othersLeft(view: View): Counted {
   const versions = cataloguesOf(view)
   for (const [index, { catalogue, event }] of versions.entries()) {
@@ -50,12 +53,13 @@ function othersLeft(view: View): Counted {
     if (!before || !catalogue || !event) continue
     for (const { name, version, stood } of catalogue.channels) {
       const was = channelOf(before, name)?.version
-      if (typeof was !== 'string' || was === version || packageOf(catalogue, was)?.withdrawn !== true) continue
+      if (was === version) continue
       const offered = version === null ? undefined : packageOf(catalogue, version)
       if (offered && !mayOffer(offered, name)) {
-        const says = `${was} was withdrawn at ${clock(event.at)}, and ${name} offers ${version} since, which was barred from it or withdrawn.`
+        const says = `${name} offers ${version} since ${clock(event.at)}, which was barred from it or withdrawn.`
         return violated({ says, at: event.at, events: [event.id] })
       }
+      if (typeof was !== 'string' || packageOf(catalogue, was)?.withdrawn !== true) continue
       const passed = catalogue.packages.findLast(
         (left) =>
           stood.includes(left.version) &&
@@ -77,7 +81,9 @@ function* keptOf(view: View): Generator<Kept> {
   for (const request of requests) {
     const { asked, applied, answered } = request
     if (answered?.outcome !== 'ok') continue
-    const others = requests.filter((other) => other !== request && other.asked.about === asked.about)
+    const others = requests.filter(
+      (other) => other !== request && other.asked.about.some((thing) => asked.about.includes(thing)),
+    )
     const isOpen = ({ applied: begun, answered: ended }: OperatorsRequest): boolean =>
       begun.at <= answered.at && (ended === undefined || ended.outcome === 'unknown' || ended.at >= applied.at)
     if (others.some(isOpen)) continue
