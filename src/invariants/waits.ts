@@ -14,7 +14,7 @@ import { hasQuorum } from './history/quorum.ts'
 import { traceOf } from './history/traces.ts'
 import type { Wait } from './verdict.ts'
 import type { View } from './history/view.ts'
-import { awaitedRelease, behind } from './locks/order.ts'
+import { awaitedRelease, stillBehind } from './locks/order.ts'
 import { hoursWords, windowIn } from './locks/windows.ts'
 
 /** What one machine waits for. Machines that wait for the same are told together. */
@@ -84,7 +84,7 @@ function forItsWindow(view: View, spec: MachineSpec): Reason | undefined {
 
 function forThoseBefore(view: View, spec: MachineSpec): Reason | undefined {
   const next = awaitedRelease(view, spec.id)
-  const missing = next === undefined ? [] : behind(view, spec, next, view.endedAt)
+  const missing = next === undefined ? [] : stillBehind(view, spec, next)
   if (missing.length === 0) return undefined
   const forGood = missing.some((first) => goneIn(view).has(first))
   return { what: `for ${missing.join(', ')} to run ${next} first`, forGood }

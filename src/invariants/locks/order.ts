@@ -34,9 +34,19 @@ function ranSince(view: View, machine: MachineId, version: string): number | und
 export const behind = (view: View, { after = [] }: MachineSpec, version: string, at: number): readonly MachineId[] =>
   after.filter((first) => (ranSince(view, first, version) ?? Infinity) > at)
 
+/** As `ranSince`, but without a break up to the end: a machine that is built anew begins with an old release. */
+function runsSince(view: View, machine: MachineId, version: string): number | undefined {
+  const boots = (bootsOf(view).get(machine) ?? []).filter(({ good }) => good)
+  return boots[boots.findLastIndex(({ event }) => newer(version, event.version)) + 1]?.good?.at
+}
+
+/** Those of the machines that come first that do not run the release in the end. */
+export const stillBehind = (view: View, { after = [] }: MachineSpec, version: string): readonly MachineId[] =>
+  after.filter((first) => runsSince(view, first, version) === undefined)
+
 /** Since when others can know that it runs the release: they hear that from the update server. */
 function knownSince(view: View, machine: MachineId, version: string): number {
-  return isHeard(view, machine) ? (ranSince(view, machine, version) ?? Infinity) : Infinity
+  return isHeard(view, machine) ? (runsSince(view, machine, version) ?? Infinity) : Infinity
 }
 
 /** Whether the server learns what it runs in the end. It may not ask any more, or on a track of which the server keeps nothing. */
