@@ -89,9 +89,14 @@ test('what is still to be answered when all is over is given up, and nobody is t
 
 test('a request is a few words to the debug log of the client, whatever hangs on its agent and its signal', async () => {
   using engine = await client((_, response) => response.end('{}'))
-  const sent = jest.spyOn(engine.docker.modem as unknown as { buildRequest(options: object): void }, 'buildRequest')
+  const sent = jest.spyOn(
+    engine.docker.modem as unknown as { buildRequest(options: { path: string }): void },
+    'buildRequest',
+  )
   await Promise.all(Array.from({ length: 20 }, () => engine.container.inspect()))
-  const words = sent.mock.calls.map(([options]) => inspect(options, { showHidden: true, depth: null }).length)
+  // on a busy host the monitor has asked meanwhile whether the engine is there
+  const ours = sent.mock.calls.map(([options]) => options).filter(({ path }) => !path.includes('_ping'))
+  const words = ours.map((options) => inspect(options, { showHidden: true, depth: null }).length)
   expect(words).toHaveLength(20)
   expect(Math.max(...words)).toBeLessThan(500)
 })
