@@ -2,7 +2,6 @@ import type { EventOf, MachineId } from '../../history/event.ts'
 import { GOES_ON } from '../../updates/omaha/codes.ts'
 import { isCalm } from '../history/calm.ts'
 import { clock } from '../history/clock.ts'
-import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
 import { eventsAmong } from '../history/kinds.ts'
 import { memoised } from '../history/memo.ts'
 import type { View } from '../history/view.ts'
@@ -46,10 +45,11 @@ const nextOf = memoised((view) => {
   )
 })
 
-/** It gave no reason, and nothing was in its way. */
+/** It gave no reason and nothing was in its way, and it began only after another check. */
 function isPassedOver(view: View, { id, at }: EventOf<'update.checked'>): boolean {
   const next = nextOf(view).get(id)
-  return next?.kind === 'update.checked' && next.at > at + CLOCK_SLACK_MS && isCalm(view, at, next.at)
+  if (next?.kind !== 'update.checked' || nextOf(view).get(next.id)?.kind !== 'slot.writing') return false
+  return isCalm(view, at, next.at)
 }
 
 interface FirstOffer {

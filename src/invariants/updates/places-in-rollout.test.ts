@@ -130,6 +130,7 @@ describe('offers-taken', () => {
       .checked('m0', 'update', '2.0.0')
       .wait(700)
       .checked('m0', 'update', '2.0.0')
+    twice.writing('m0', 'b', '2.0.0')
     expect(about(twice.judged(), 'offers-taken')).toMatchObject({
       violation: { says: expect.stringMatching(/it merely asked again\.$/) },
     })
