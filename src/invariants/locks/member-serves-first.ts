@@ -27,6 +27,12 @@ export const memberServesFirst: Invariant = {
 function* bootsOfMembers(view: View): Generator<{ readonly good: EventOf<'boot.good'>; readonly from: number }> {
   for (const good of eventsOf(view, 'boot.good')) {
     const from = servedFrom(view, good)
-    if (from !== undefined) yield { good, from }
+    if (from !== undefined && (from <= good.at || !isStruckAtOnce(view, good))) yield { good, from }
   }
 }
+
+/** Real members are looked at a few times a second: one that has served for a moment may be gone before anybody has seen that. */
+const isStruckAtOnce = (view: View, { machine, at }: EventOf<'boot.good'>): boolean =>
+  eventsOf(view, 'machine.off').some(
+    (off) => off.machine === machine && off.why !== 'reboot' && at <= off.at && off.at <= heardBy(view, at),
+  )
