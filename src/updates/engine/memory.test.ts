@@ -15,10 +15,14 @@ function onDisk<T>(program: Program<T>, answers: readonly unknown[]): { value: T
 }
 
 describe("the engine's memory", () => {
-  test('is what the disk has, and writes only what is new', () => {
+  test('is what the disk has, and writes only what it has not written itself', () => {
     const before = { ...NO_PREFS, failed: ['2.0.0'] }
     const { value: memory } = onDisk(EngineMemory.open(), [encodePrefs(before)])
     expect(memory.prefs).toEqual(before)
+    // a write of the engine before it may have landed since
+    expect(onDisk(memory.change({ reports: [] }), [ok(undefined)]).requests).toEqual([
+      { kind: 'write-file', file: 'engine', text: encodePrefs(before) },
+    ])
     expect(onDisk(memory.change({ reports: [] }), [])).toEqual({ value: true, requests: [] })
     const text = encodePrefs({ ...before, failed: ['3.0.0'] })
     expect(onDisk(memory.change({ failed: ['3.0.0'] }), [ok(undefined)])).toEqual({

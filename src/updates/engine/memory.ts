@@ -10,24 +10,26 @@ export class EngineMemory {
   /** No engine has ever run from this disk. Not so where its file is damaged. */
   readonly isNew: boolean
   #prefs: EnginePrefs
-  /** The text on the disk; null: none that is of use. */
-  #written: string | null
+  /**
+   * The text that is sure to be on the disk; null: none is. What was read is not: a write of the engine before this one may still have
+   * been on its way.
+   */
+  #written: string | null = null
   #isBehind = false
 
-  private constructor(prefs: EnginePrefs, written: string | null, isNew = false) {
+  private constructor(prefs: EnginePrefs, isNew = false) {
     this.#prefs = prefs
-    this.#written = written
     this.isNew = isNew
   }
 
   /** What an earlier engine of the machine left. A damaged file is none. */
   static *open(): Program<EngineMemory> {
     const text = yield* readFile('engine')
-    if (text === null) return new EngineMemory(NO_PREFS, null, true)
+    if (text === null) return new EngineMemory(NO_PREFS, true)
     try {
-      return new EngineMemory(decodePrefs(text), text)
+      return new EngineMemory(decodePrefs(text))
     } catch (error) {
-      if (error instanceof EnginePrefsCorrupt) return new EngineMemory(NO_PREFS, null)
+      if (error instanceof EnginePrefsCorrupt) return new EngineMemory(NO_PREFS)
       throw error
     }
   }
