@@ -35,8 +35,7 @@ export const SAMPLE_UNITS: Units = {
     unit: drawnUnit(topology),
     changed: changedUnit(topology),
     conflicting: conflictingUnits,
-    ...needingAmong(everyUnit(topology)),
-    ...siblingsAmong(everyUnit(topology)),
+    ...pairsAmong(everyUnit(topology)),
     everywhere: GLOBAL_UNIT,
   }),
   metadata: new Map(),
@@ -72,11 +71,12 @@ function poolOf(units: readonly DrawnUnit[]): UnitPool {
         .tuple(fc.nat({ max: units.length - 1 }), fc.integer({ min: 1, max: units.length - 1 }))
         .map(([one, on]) => [units[one], units[(one + on) % units.length]] as [DrawnUnit, DrawnUnit]),
     }),
-    ...needingAmong(units),
-    ...siblingsAmong(units),
+    ...pairsAmong(units),
     ...(everywhere && { everywhere }),
   }
 }
+
+const pairsAmong = (units: readonly DrawnUnit[]) => ({ ...needingAmong(units), ...siblingsAmong(units) })
 
 function needingAmong(units: readonly DrawnUnit[]): Pick<UnitPool, 'needing'> {
   const pairs = units.flatMap((unit) => {

@@ -2,6 +2,7 @@ import { NOT_MADE } from '../../fleet/api/refused.ts'
 import type { Job } from '../../fleet/snapshot.ts'
 import { TARGET_STATES } from '../../fleet/unit.ts'
 import type { EventOf } from '../../history/event.ts'
+import { appliedOf } from '../history/applied.ts'
 import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
 import { type Counted, held, type Invariant, violated } from '../invariant.ts'
 import { eventsOf } from '../history/kinds.ts'
@@ -132,7 +133,7 @@ function lost(requests: Iterable<Request>): Counted | undefined {
  * none was made of it: between asking and the answer the unit must have been as asked. The history may tell of it a call later.
  */
 function neverSo(view: View): Counted | undefined {
-  const applied = new Map(eventsOf(view, 'step.applied').map((event) => [event.step, event]))
+  const applied = appliedOf(view)
   for (const { step, outcome, does, at, id } of eventsOf(view, 'operator.answered')) {
     const [wanted, asked] = [view.expected.states.get(step), applied.get(step)]
     if (outcome !== 'ok' || wanted === undefined || asked === undefined) continue

@@ -1,5 +1,6 @@
 import { metadataKey } from '../../fleet/registry/keys.ts'
 import type { EventOf, MachineId } from '../../history/event.ts'
+import { appliedOf } from '../history/applied.ts'
 import { clock } from '../history/clock.ts'
 import { CLOCK_SLACK_MS, heardBy } from '../history/clock-slack.ts'
 import { eventsOf } from '../history/kinds.ts'
@@ -42,9 +43,9 @@ export const metadataKept: Invariant = {
 
 function changesIn(view: View): readonly Change[] {
   if (view.expected.metadata.size === 0) return []
-  const applied = new Map(eventsOf(view, 'step.applied').map(({ step, at }) => [step, at]))
+  const applied = appliedOf(view)
   return eventsOf(view, 'operator.answered').flatMap((answered) => {
-    const [set, askedAt] = [view.expected.metadata.get(answered.step), applied.get(answered.step)]
+    const [set, askedAt] = [view.expected.metadata.get(answered.step), applied.get(answered.step)?.at]
     const id = set && fleetIdOf(view, set.machine)
     const isMade = answered.outcome === 'ok' && set && id !== undefined && askedAt !== undefined
     return isMade ? [{ ...set, id, askedAt, answered }] : []

@@ -31,7 +31,7 @@ export const startedWithReason: Invariant = {
   cases: 'repeated start',
   judge: (view) =>
     each(rerunsIn(view), (rerun) => {
-      if (isSystemdsOwn(view, rerun.file) || hasForgotten(view, rerun) || wasAskedAnew(view, rerun)) return undefined
+      if (REASONS.some((holds) => holds(view, rerun))) return undefined
       const { ended, again } = rerun
       return {
         says: `${again.machine} ran ${again.unit} again at ${clock(again.up.at)}, which had ended there at ${clock(ended.end.at)}, and nobody had asked for that.`,
@@ -56,7 +56,7 @@ function* rerunsIn(view: View): Generator<Rerun> {
 }
 
 /** systemd restarts it, runs several commands for it, or starts it for the sake of another unit. */
-function isSystemdsOwn(view: View, file: Unit): boolean {
+function isRerunBySystemd(view: View, { file }: Rerun): boolean {
   const values = (option: string) => file.options.flatMap(({ name, value }) => (name === option ? [value] : []))
   const commands = values('ExecStart')
   if (commands.slice(commands.lastIndexOf('') + 1).length > 1 || /\s;\s/.test(commands.join())) return true
@@ -73,13 +73,19 @@ function hasForgotten(view: View, { ended, again, file, id }: Rerun): boolean {
   return isFenced || daemonsOf(view, again.machine).hasBetween(from, until)
 }
 
-/** In all that the machine may have heard since the first start, the unit was not to run there at some time; or its claim was gone. */
+/** Its machine has to stop it then, and to start it with the next claim. */
+const lostItsClaim = (view: View, { ended, again, file, id }: Rerun): boolean =>
+  !file.requirements.global &&
+  registryDuring(view, ended.up.at + CLOCK_SLACK_MS, again.up.at).some(({ claims }) => claims.get(file.name) !== id)
+
+/** In all that the machine may have heard since the first start, the unit was not to run there at some time. */
 function wasAskedAnew(view: View, { ended, again, file, id }: Rerun): boolean {
   const place = { unit: file.name, machine: id, hash: file.hash }
   const since = registryDuring(view, heardSince(view, ended.up.at), heardBy(view, again.up.at))
   const wanted = since.map((registry) => wantedOn(registry, place))
   const first = wanted.indexOf('yes')
-  const ran = registryDuring(view, ended.up.at + CLOCK_SLACK_MS, again.up.at)
-  if (!file.requirements.global && ran.some(({ claims }) => claims.get(file.name) !== id)) return true
   return first < 0 || wanted.slice(first).some((word) => word !== 'yes' && word !== 'absent')
 }
+
+/** The cheap ones first. */
+const REASONS = [isRerunBySystemd, hasForgotten, lostItsClaim, wasAskedAnew]

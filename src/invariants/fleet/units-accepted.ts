@@ -1,5 +1,6 @@
 import type { Unit } from '../../fleet/unit.ts'
 import type { EventOf } from '../../history/event.ts'
+import { appliedOf } from '../history/applied.ts'
 import { isCalm } from '../history/calm.ts'
 import { eventsOf } from '../history/kinds.ts'
 import { toldBy } from '../history/told-by.ts'
@@ -54,9 +55,9 @@ const joinsOf = timelinesOf('fleet.joined', toldBy)
 /** The answers to requests that came sooner than any call could fail for want of time, while nothing was out of order. */
 function* undisturbed(view: View): Generator<Answered> {
   const { callTimeoutMs } = view.tuning
-  const applied = new Map(eventsOf(view, 'step.applied').map(({ step, at }) => [step, at]))
+  const applied = appliedOf(view)
   for (const answered of eventsOf(view, 'operator.answered')) {
-    const [machine, askedAt] = [view.expected.asked.get(answered.step), applied.get(answered.step)]
+    const [machine, askedAt] = [view.expected.asked.get(answered.step), applied.get(answered.step)?.at]
     if (machine === undefined || askedAt === undefined || answered.at - askedAt >= callTimeoutMs) continue
     const from = askedAt - CALLS * callTimeoutMs
     const isThere = joinsOf(view, machine).lastBefore(from) !== undefined && !sharesId(view, machine) // its twin may have its place
