@@ -97,7 +97,7 @@ const rooms = [
       ...['updates/version\\.ts', 'updates/rollout', 'updates/omaha/codes\\.ts'],
       'updates/server/(?:keys|instance-codec|rollout-document)\\.ts',
       ...['fleet/(?:x-fleet|placement|registry)', 'fleet/(?:read-unit|snapshot|unit)\\.ts'],
-      ...['fleet/unit-file/names\\.ts', 'fleet/api/refused\\.ts'],
+      ...['fleet/unit-file/(?:names|parse)\\.ts', 'fleet/api/refused\\.ts', 'fleet/manager/read'],
     ],
     types: ['machine/setting\\.ts'],
     npm: ['semver', 'temporal-polyfill'],

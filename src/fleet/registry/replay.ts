@@ -1,7 +1,6 @@
-// The registry as a history of the store tells it: for whoever judges afterwards, or watches from outside.
+// The registry as a history of the store tells it: for whoever watches from outside.
 
 import type { EventOf } from '../../history/event.ts'
-import type { ReadUnit } from '../read-unit.ts'
 import type { Snapshot } from '../snapshot.ts'
 import { PREFIX } from './keys.ts'
 import { SnapshotBuilder } from './snapshot-builder.ts'
@@ -9,13 +8,9 @@ import { SnapshotBuilder } from './snapshot-builder.ts'
 type StoreEvent = EventOf<'store.put' | 'store.deleted'>
 
 export class RegistryReplay {
-  readonly #builder: SnapshotBuilder
+  readonly #builder = new SnapshotBuilder()
   /** The revisions at which the keys that are there were created. */
   readonly #created = new Map<string, number>()
-
-  constructor(read?: ReadUnit) {
-    this.#builder = new SnapshotBuilder(read)
-  }
 
   /** False: the event is not about the registry. */
   see(event: StoreEvent): boolean {

@@ -1,7 +1,7 @@
 // The state of the fleet at the end of a history.
 
 import { PREFIX } from '../../fleet/registry/keys.ts'
-import { RegistryReplay } from '../../fleet/registry/replay.ts'
+import { JudgedRegistry } from '../rules/registry.ts'
 import { FleetState } from './fleet-state.ts'
 import type { Event } from '../../history/event.ts'
 import { hasFleet } from '../../machine/topology.ts'
@@ -13,7 +13,7 @@ import { registryOf } from './registry-history.ts'
 import type { View } from '../history/view.ts'
 
 export const fleetAtEnd = memoised((view): FleetState => {
-  const { snapshot } = registryOf(view).at(-1) ?? new RegistryReplay()
+  const { snapshot } = registryOf(view).at(-1) ?? new JudgedRegistry()
   const state = new FleetState(view.topology, { see: ({ key }) => key.startsWith(PREFIX), snapshot })
   for (const event of view.events) state.see(event)
   return state

@@ -5,11 +5,10 @@ import type { Event, EventOf, MachineId } from '../../history/event.ts'
 import { concernedBy } from '../../fleet/placement/concerns.ts'
 import { Planner } from '../../fleet/placement/planner.ts'
 import { parseKey } from '../../fleet/registry/parse-key.ts'
-import { RegistryReplay } from '../../fleet/registry/replay.ts'
 import type { Snapshot } from '../../fleet/snapshot.ts'
 import type { Topology } from '../../machine/topology.ts'
 import { toldBy } from '../history/told-by.ts'
-import { readByJudge } from '../rules/requirements.ts'
+import { JudgedRegistry } from '../rules/registry.ts'
 import { pendingOn } from './pending-on.ts'
 import { sharedIdsIn } from './registry-history.ts'
 import { ShownUnits } from './shown-units.ts'
@@ -19,7 +18,7 @@ import { type Mismatch, type Truth, UnitRecords } from './unit-records.ts'
 type StoreEvent = EventOf<'store.put' | 'store.deleted'>
 
 /** Is told of every write of the store, and says whether that was about the registry. */
-type Registry = Pick<RegistryReplay, 'see' | 'snapshot'>
+type Registry = Pick<JudgedRegistry, 'see' | 'snapshot'>
 
 /** How a machine registers, and whether its engine may lead. */
 interface Host {
@@ -48,7 +47,7 @@ export class FleetState {
   readonly #records = new UnitRecords()
 
   /** @param registry replays the store's writes; a caller that knows the registry already passes its own */
-  constructor(topology: Topology, registry: Registry = new RegistryReplay(readByJudge)) {
+  constructor(topology: Topology, registry: Registry = new JudgedRegistry()) {
     this.#registry = registry
     this.#hosts = new Map(
       topology.machines.flatMap(({ id, fleet }) =>

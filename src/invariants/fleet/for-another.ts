@@ -1,8 +1,8 @@
 // What systemd does to a unit for the sake of another one: stopping a database stops the app that requires it.
 
-import { tiesOf } from '../../fleet/placement/ties.ts'
 import type { Unit } from '../../fleet/unit.ts'
 import type { View } from '../history/view.ts'
+import { tiesOf } from '../rules/ties.ts'
 import { timelinesOf } from './by-subject.ts'
 import { unitOf } from './registry-history.ts'
 import type { Stop } from './stops.ts'

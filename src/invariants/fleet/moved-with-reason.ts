@@ -1,14 +1,12 @@
 import type { Job, Snapshot } from '../../fleet/snapshot.ts'
 import type { Unit } from '../../fleet/unit.ts'
-import { matchesGlob } from '../../fleet/x-fleet/glob.ts'
-import { isReplacedBy } from '../../fleet/x-fleet/replaces.ts'
 import type { MachineId } from '../../history/event.ts'
 import { each, type Invariant } from '../invariant.ts'
 import { clock } from '../history/clock.ts'
 import { registryOf, versionsDuring } from './registry-history.ts'
 import type { RegistryVersion } from './registry-version.ts'
 import type { View } from '../history/view.ts'
-import { areInConflict, hasItsMetadata, isItsMachine } from '../rules/units.ts'
+import { hasItsMetadata, isItsMachine, isReplacedBy, mayBeNamed } from '../rules/units.ts'
 
 interface Taken {
   readonly unit: Unit
@@ -74,12 +72,16 @@ function mayLeave({ unit, machine: id, version }: Taken, { revision, snapshot }:
   if (requirements.peers.some((peer) => !isThere(jobs.get(peer)))) return true
   for (const other of jobs.values()) {
     if (other.name === name || other.targetState === 'inactive') continue
-    if (other.unit && isReplacedBy(unit, other.unit)) return true
+    if (other.unit && hasToYield(unit, other.unit)) return true
     // a global unit spares the machines that have its rival
     if (isThere(other) && !other.unit?.requirements.global && isAgainst(unit, other)) return true
   }
   return false
 }
 
+/** Two units that replace each other both stay. */
+const hasToYield = (unit: Unit, to: Unit): boolean =>
+  mayBeNamed(unit.name, to.requirements.replaces) && !isReplacedBy(to, unit)
+
 const isAgainst = (unit: Unit, { name, unit: other }: Job): boolean =>
-  other === undefined ? unit.requirements.conflicts.some((glob) => matchesGlob(glob, name)) : areInConflict(unit, other)
+  mayBeNamed(name, unit.requirements.conflicts) || mayBeNamed(unit.name, other?.requirements.conflicts ?? [])

@@ -1,4 +1,5 @@
-import { tiesOf } from '../../fleet/placement/ties.ts'
+import { RESTARTS } from '../../fleet/manager/read/service.ts'
+import { Settings } from '../../fleet/manager/read/settings.ts'
 import type { Unit } from '../../fleet/unit.ts'
 import type { MachineId } from '../../history/event.ts'
 import { clock } from '../history/clock.ts'
@@ -6,6 +7,7 @@ import { CLOCK_SLACK_MS, heardBy } from '../history/clock-slack.ts'
 import { toldBy } from '../history/told-by.ts'
 import type { View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
+import { tiesOf } from '../rules/ties.ts'
 import { fencedOf, timelinesOf } from './by-subject.ts'
 import { copiesOf, type Copy } from './copies.ts'
 import { everyUnitOf, fleetIdOf, heardSince, registryDuring, sharesId, unitOf } from './registry-history.ts'
@@ -57,10 +59,11 @@ function* rerunsIn(view: View): Generator<Rerun> {
 
 /** systemd restarts it, runs several commands for it, or starts it for the sake of another unit. */
 function isRerunBySystemd(view: View, { file }: Rerun): boolean {
-  const values = (option: string) => file.options.flatMap(({ name, value }) => (name === option ? [value] : []))
-  const commands = values('ExecStart')
-  if (commands.slice(commands.lastIndexOf('') + 1).length > 1 || /\s;\s/.test(commands.join())) return true
-  if ((values('Restart').at(-1) ?? 'no') !== 'no' || values('Type').at(-1) === 'forking') return true
+  const settings = new Settings(file.options)
+  const commands = settings.list('Service', 'ExecStart')
+  if (commands.length > 1 || /\s;\s/.test(commands.join())) return true
+  if ((settings.oneOf('Service', 'Restart', RESTARTS) ?? 'no') !== 'no') return true
+  if (settings.list('Service', 'Type').includes('forking')) return true
   return tiesOf(file).follows.length > 0 || everyUnitOf(view).some((other) => tiesOf(other).starts.includes(file.name))
 }
 

@@ -1,12 +1,12 @@
 // When a machine stopped a unit that was running: by its own word, and by what the world saw where it said nothing.
 
-import { tiesOf } from '../../fleet/placement/ties.ts'
 import type { Unit } from '../../fleet/unit.ts'
 import type { EventOf, MachineId } from '../../history/event.ts'
 import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
 import { eventsOf } from '../history/kinds.ts'
 import { toldBy } from '../history/told-by.ts'
 import type { View } from '../history/view.ts'
+import { tiesOf } from '../rules/ties.ts'
 import { offOf } from './by-subject.ts'
 import { copiesOf, copiesOn, type Copy } from './copies.ts'
 import { isStoppedForAnother } from './for-another.ts'

@@ -1,5 +1,4 @@
 import { PREFIX } from '../../fleet/registry/keys.ts'
-import { RegistryReplay } from '../../fleet/registry/replay.ts'
 import type { Snapshot } from '../../fleet/snapshot.ts'
 import type { MachineId } from '../../history/event.ts'
 import { hasFleet } from '../../machine/topology.ts'
@@ -7,6 +6,7 @@ import { isCalm } from '../history/calm.ts'
 import { clock } from '../history/clock.ts'
 import type { View } from '../history/view.ts'
 import { held, type Invariant, violated } from '../invariant.ts'
+import { JudgedRegistry } from '../rules/registry.ts'
 import { FleetState } from './fleet-state.ts'
 import { registryAsOf } from './registry-history.ts'
 
@@ -71,6 +71,6 @@ class RegistryAt {
   }
 
   get snapshot(): Snapshot {
-    return registryAsOf(this.#view, this.at) ?? new RegistryReplay().snapshot
+    return registryAsOf(this.#view, this.at) ?? new JudgedRegistry().snapshot
   }
 }

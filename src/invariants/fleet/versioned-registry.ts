@@ -2,13 +2,12 @@
 
 import { type JobPart, JOBS, STATES } from '../../fleet/registry/keys.ts'
 import { type KeySubject, parseKey } from '../../fleet/registry/parse-key.ts'
-import { RegistryReplay } from '../../fleet/registry/replay.ts'
 import type { FleetMachine, Job, Snapshot } from '../../fleet/snapshot.ts'
 import type { MachineId } from '../../history/event.ts'
 import { countWhere } from '../history/timeline.ts'
 import { Versioned, VersionedMap } from '../history/versioned-map.ts'
 import type { Write } from '../history/view.ts'
-import { readByJudge } from '../rules/requirements.ts'
+import { JudgedRegistry } from '../rules/registry.ts'
 
 /** What a transaction did to one part of a unit's job. */
 export interface JobWrite {
@@ -36,7 +35,7 @@ export class VersionedRegistry {
   constructor(writes: readonly Write[]) {
     this.#writes = writes
     this.#ends = Uint32Array.from(endsOf(writes))
-    const replay = new RegistryReplay(readByJudge)
+    const replay = new JudgedRegistry()
     for (let version = 0; version < this.length; version++) {
       // The states of units are no part of a snapshot.
       const events = this.eventsOf(version).filter(({ key }) => !key.startsWith(STATES))

@@ -1,8 +1,8 @@
 // What one version of the registry wants of a unit on a machine.
 
 import { desiredOn } from '../../fleet/placement/desired.ts'
-import { onCall } from '../../fleet/placement/ties.ts'
 import type { Snapshot } from '../../fleet/snapshot.ts'
+import { onCall } from '../rules/ties.ts'
 import type { OfUnit } from './by-subject.ts'
 
 /**

@@ -2,7 +2,20 @@
 
 import { describe, expect, test } from '@jest/globals'
 import fc from 'fast-check'
+import * as fleets from '../../fleet/placement/ties.ts'
 import { readUnit } from '../../fleet/read-unit.ts'
+import { encodeJob, encodeMachine } from '../../fleet/registry/codecs.ts'
+import {
+  ENGINE_VERSION_KEY,
+  jobKey,
+  lastPresenceKey,
+  LEADER_KEY,
+  metadataKey,
+  presenceKey,
+} from '../../fleet/registry/keys.ts'
+import { RegistryReplay } from '../../fleet/registry/replay.ts'
+import type { Snapshot } from '../../fleet/snapshot.ts'
+import { TARGET_STATES } from '../../fleet/unit.ts'
 import { conflictBetween } from '../../fleet/x-fleet/conflicts.ts'
 import { matchesMachine } from '../../fleet/x-fleet/machine-id.ts'
 import { satisfies } from '../../fleet/x-fleet/machine-metadata.ts'
@@ -10,7 +23,9 @@ import { isOpen, openAround, parseWindow } from '../../locksmith/window.ts'
 import { windowOf } from '../../machine/window.ts'
 import { isOfficeHours } from '../../updates/rollout/office-hours.ts'
 import { isAtOffice, longestOpen, mayRebootWithin } from './hours.ts'
+import { JudgedRegistry } from './registry.ts'
 import { requirementsIn } from './requirements.ts'
+import { onCall, tiesOf } from './ties.ts'
 import { areInConflict, hasItsMetadata, isItsMachine } from './units.ts'
 
 const OPTIONS = { seed: 1, numRuns: 2_000 }
@@ -23,6 +38,14 @@ const isChange = (name: string, time: number): boolean => {
     new Intl.DateTimeFormat('en', { timeZone: name, timeZoneName: 'longOffset' }).format(moment).split(', ')[1] ?? ''
   return offset(time - 9 * 86_400_000) !== offset(time + 2 * 86_400_000)
 }
+
+const asSets = (ties: object) => Object.fromEntries(Object.entries(ties).map(([tie, names]) => [tie, new Set(names)]))
+
+/** Why a record cannot be read, each says in its own words. */
+const plain = ({ jobs, machines, claims, unreadable, ...rest }: Snapshot) => ({
+  ...{ jobs: [...jobs], machines: [...machines], claims: [...claims] },
+  ...{ unreadable: unreadable.map(({ key }) => key), ...rest },
+})
 
 const file = (lines: string) => readUnit('a.service', `[Service]\nExecStart=/bin/true\n\n[X-Fleet]\n${lines}\n`)
 
@@ -133,6 +156,69 @@ describe('the judge and the reference agree', () => {
         ])
       }),
       OPTIONS,
+    )
+  })
+
+  test('what units do to each other, and which of them are on call', () => {
+    const names = ['a.service', 'b.service', 'c@1.service', 'a.timer', 'b.socket', 'c@1.path']
+    const relation = fc.constantFrom(
+      ...'Requires Requisite BindsTo PartOf Wants OnFailure OnSuccess Conflicts After'.split(' '),
+    )
+    const line = fc.oneof(
+      fc.tuple(relation, fc.constantFrom(...names, 'c@%i.service')).map(([how, to]) => `[Unit]\n${how}=${to}`),
+      fc.constantFrom('[Timer]\nUnit=b.service', '[Path]\nUnit=a.service', '[Socket]\nService=a.service'),
+    )
+    const wish = fc.tuple(fc.array(line, { maxLength: 3 }), fc.constantFrom('loaded', 'launched'))
+    fc.assert(
+      fc.property(fc.dictionary(fc.constantFrom(...names), wish), (wishes) => {
+        const units = new Map()
+        for (const [name, [lines, targetState]] of Object.entries(wishes)) {
+          const unit = readUnit(name, lines.join('\n'))
+          units.set(name, { unit, targetState })
+          expect(asSets(tiesOf(unit))).toEqual(asSets(fleets.tiesOf(unit)))
+        }
+        expect(onCall(units)).toEqual(fleets.onCall(units))
+      }),
+      OPTIONS,
+    )
+  })
+
+  test('what the registry holds, after any writes', () => {
+    const text = fc.constantFrom('[Service]\nExecStart=/a\n', '[X-Fleet]\nGlobal=true\n')
+    const [name, id] = [fc.constantFrom('a.service', 'b.service'), fc.constantFrom('m0', 'm1')]
+    const said = { host: 'h', boot: 1, session: '1', publicIp: '', version: '1', metadata: new Map([['k', 'own']]) }
+    const record = fc.oneof(
+      fc.tuple(name, text).map(([is, raw]) => [jobKey(is, 'object'), encodeJob({ ...readUnit(is, raw), text: raw })]),
+      fc.tuple(
+        name.map((is) => jobKey(is, 'target-state')),
+        fc.constantFrom(...TARGET_STATES),
+      ),
+      fc.tuple(name, fc.constantFrom('target', 'job-state'), id).map(([is, part, to]) => [jobKey(is, part), to]),
+      fc
+        .tuple(id, fc.constantFrom(presenceKey, lastPresenceKey))
+        .map(([is, key]) => [key(is), encodeMachine({ ...said, id: is })]),
+      fc.tuple(
+        id.map((is) => metadataKey(is, 'k')),
+        fc.constantFrom('', 'set'),
+      ),
+      fc.tuple(fc.constant(LEADER_KEY), id),
+      fc.constant([ENGINE_VERSION_KEY, '1']),
+    )
+    fc.assert(
+      fc.property(
+        fc.array(fc.tuple(record, fc.constantFrom('put', 'put', 'garble', 'delete')), { size: 'medium' }),
+        (writes) => {
+          const [judges, theirs] = [new JudgedRegistry(), new RegistryReplay()]
+          for (const [revision, [[key, value], how]] of writes.entries()) {
+            if (how === 'garble' && key === LEADER_KEY) continue // nobody can say since when its key is there
+            const kind = how === 'delete' ? 'store.deleted' : 'store.put'
+            for (const each of [judges, theirs])
+              each.see({ kind, key, value: how === 'put' ? value : '{', revision } as never)
+            expect(plain(judges.snapshot)).toEqual(plain(theirs.snapshot))
+          }
+        },
+      ),
+      { ...OPTIONS, numRuns: 100 },
     )
   })
 

@@ -26,6 +26,10 @@ export const isReplacedBy = ({ name }: Unit, by: Unit): boolean =>
 
 const rulesOut = ({ requirements }: Unit, { name }: Unit): boolean => isNamed(name, requirements.conflicts)
 
+/** As far as the judge can tell: a glob about which it has no opinion may name any unit. */
+export const mayBeNamed = (name: string, globs: readonly string[]): boolean =>
+  globs.some((glob) => glob === name || expressionFor(glob)?.test(name) !== false)
+
 const isNamed = (name: string, globs: readonly string[]): boolean =>
   globs.some((glob) => glob === name || expressionFor(glob)?.test(name) === true)
 

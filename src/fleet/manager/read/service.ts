@@ -15,8 +15,8 @@ const TYPES = ['simple', 'exec', 'idle', 'oneshot', 'notify', 'dbus', 'forking']
 /** When it has started: once its main process was, once that has ended, or once it says so. */
 export type ServiceType = (typeof TYPES)[number]
 
-const POLICIES = ['no', 'on-success', 'on-failure', 'on-abnormal', 'on-watchdog', 'on-abort', 'always'] as const
-export type RestartPolicy = (typeof POLICIES)[number]
+export const RESTARTS = ['no', 'on-success', 'on-failure', 'on-abnormal', 'on-watchdog', 'on-abort', 'always'] as const
+export type RestartPolicy = (typeof RESTARTS)[number]
 
 const KILL_MODES = ['control-group', 'mixed', 'process', 'none'] as const
 /** Which processes are ended with a unit: all, or the main one at first, or that alone, or none. */
@@ -80,7 +80,7 @@ export function readService(settings: Settings, expand: Expand, defaults: Servic
     commands,
     environment: readEnvironment(settings, expand),
     environmentFiles: readEnvironmentFiles(settings, expand),
-    restart: settings.oneOf('Service', 'Restart', POLICIES) ?? 'no',
+    restart: settings.oneOf('Service', 'Restart', RESTARTS) ?? 'no',
     restartMs: settings.span('Service', 'RestartSec') ?? RESTART_MS,
     restartNever: list('RestartPreventExitStatus'),
     restartAlways: list('RestartForceExitStatus'),
