@@ -8,11 +8,11 @@ import { runTrialNow } from '../src/harness/trial.ts'
 import type { Platform } from '../src/machine/platform.ts'
 import { reference } from '../src/machine/reference.ts'
 import { REALISTIC } from '../src/machine/tuning.ts'
-import { Call, FirstOf, type Outcome, type Program, sleep } from '../src/runtime/operation.ts'
+import { Call, fail, FirstOf, type Outcome, type Program, sleep } from '../src/runtime/operation.ts'
 import { cluster } from '../src/schedule/arbitrary.ts'
 import { fleetTimes } from '../src/schedule/fleet-arbitrary.ts'
 import type { Schedule } from '../src/schedule/schedule.ts'
-import type { StoreEnvelope } from '../src/store/contract.ts'
+import { FAILURES, type StoreEnvelope } from '../src/store/contract.ts'
 import { simWorld } from '../src/worlds/sim/sim-world.ts'
 
 const ID = 'outages-ridden-out'
@@ -36,39 +36,51 @@ test('an outage of three seconds costs nothing, whenever between two keep-alives
   expect(new Set(hasty)).toEqual(new Set([ID]))
 })
 
-/** It does not send a keep-alive again that has failed, and waits for the next but one. */
-const triesOnce: Platform = {
+type Failed = (answer: Outcome<unknown> | undefined) => Program<unknown>
+
+/** A keep-alive that has failed comes back as this makes it. */
+const failingAs = (failed: Failed): Platform => ({
   ...reference,
   fleet: {
     ...FLEET,
     openSession(config, memory) {
       const session = FLEET.openSession(config, memory)
       const run = session.run.bind(session)
-      return Object.assign(session, { run: () => slowAfterFailure(run()) })
+      return Object.assign(session, { run: () => afterFailure(run(), failed) })
     },
   },
-}
+})
 
-function* slowAfterFailure<T>(program: Program<T>): Program<T> {
+/** It does not send a keep-alive again that has failed, and waits for the next but one. */
+const triesOnce = failingAs(function* (answer) {
+  yield* sleep(20_000)
+  return answer
+})
+
+/** It takes no answer for the end of its lease. */
+const givesUp = failingAs(function* () {
+  return fail(FAILURES.leaseNotFound)
+})
+
+function* afterFailure<T>(program: Program<T>, failed: Failed): Program<T> {
   for (let step = program.next(); ;) {
     if (step.done === true) return step.value
     const { value: operation } = step
     if (operation instanceof FirstOf) {
       const programs = Object.entries(operation.programs as Record<string, Program<unknown>>)
       step = program.next(
-        yield new FirstOf(Object.fromEntries(programs.map(([name, one]) => [name, slowAfterFailure(one)]))),
+        yield new FirstOf(Object.fromEntries(programs.map(([name, one]) => [name, afterFailure(one, failed)]))),
       )
       continue
     }
     const answer = (yield operation) as Outcome<unknown> | undefined
     const isKeepAlive =
       operation instanceof Call && (operation.request as StoreEnvelope).request?.kind === 'lease-keep-alive'
-    if (isKeepAlive && answer?.kind !== 'ok') yield* sleep(20_000)
-    step = program.next(answer)
+    step = program.next(isKeepAlive && answer?.kind !== 'ok' ? yield* failed(answer) : answer)
   }
 }
 
-test('a keep-alive that was lost is sent again before the fence closes', () => {
+test('a keep-alive that was lost is sent again before the fence closes, and costs no session', () => {
   const lost = { do: 'lose-answer', machine: 'm1', calls: 'writes', applied: false, forMs: 2_000 } as const
   const schedules = Array.from({ length: 10 }, (_, second): Schedule => {
     const { steps, ...setting } = cutOff(0, 1)
@@ -77,16 +89,17 @@ test('a keep-alive that was lost is sent again before the fence closes', () => {
       steps: [steps[0]!, { when: { at: 60_000 + 1_000 * second }, ...lost }, { when: { at: 120_000 }, do: 'compact' }],
     }
   })
-  const [sound, slow] = [reference, triesOnce].map((platform) =>
+  const [sound, slow, hasty] = [reference, triesOnce, givesUp].map((platform) =>
     schedules.flatMap((schedule) => violatedBy(runTrialNow(simWorld, schedule, platform).judgement)),
   )
   expect(sound).toEqual([])
   expect(slow).toContain(ID)
+  expect(hasty).toContain(ID)
 })
 
 test('a long one closes the fence, which must leave a global unit alone', () => {
   const { schedule, recording, judgement } = runTrialNow(simWorld, cutOff(60_000, 90_000), reference)
-  expect(judgement.invariants.find(({ id }) => id === ID)?.verdict).toEqual({ kind: 'holds', judged: 2 })
+  expect(judgement.invariants.find(({ id }) => id === ID)?.verdict).toEqual({ kind: 'holds', judged: 3 })
   const killed = recording.events.map((event) => (event.kind === 'fleet.fenced' ? { ...event, units: [unit] } : event))
   expect(violatedBy(judge(schedule, killed))).toContain(ID)
 })

@@ -141,8 +141,10 @@ const windows: fc.Arbitrary<WindowSpec> = fc.constantFrom(
   { start: 'Thu 4:00', length: '30m' },
 )
 
+export const NO_SERVER = 'SERVER=disabled\n'
+
 /** How people switch updates off, or reboots. */
-export const SWITCHED_OFF = ['GROUP=stable\nSERVER=disabled\n', 'SERVER=disabled\n', 'REBOOT_STRATEGY=off\n'] as const
+export const SWITCHED_OFF = [`GROUP=stable\n${NO_SERVER}`, NO_SERVER, 'REBOOT_STRATEGY=off\n'] as const
 
 /** What people get wrong. */
 export const WRONG_FILES = [

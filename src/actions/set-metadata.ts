@@ -6,6 +6,7 @@ import { fleetOf } from '../machine/topology.ts'
 import { machineField } from '../steps/fields.ts'
 import { noFleetOn } from '../steps/missing.ts'
 import type { Action } from './action.ts'
+import { METADATA_KEYS } from './ensemble-arbitrary.ts'
 import { ask } from './units.ts'
 import { ZONES } from './units-arbitrary.ts'
 
@@ -40,7 +41,7 @@ export const setMetadataAction: Action<SetMetadata> = {
     return fc.record({
       do: fc.constant('set-metadata' as const),
       machine: fc.constantFrom(...machines),
-      key: fc.constant('zone'),
+      key: fc.constantFrom(METADATA_KEYS[0], ...METADATA_KEYS),
       value: fc.constantFrom('a', 'b', null, ZONES[2]),
     })
   },

@@ -6,6 +6,7 @@ import { requirementsOf } from '../fleet/x-fleet/index.ts'
 import { nameInfo } from '../fleet/unit-file/names.ts'
 import { parseTypedUnitFile } from '../fleet/unit-file/typed.ts'
 import { fleetOf, type Topology } from '../machine/topology.ts'
+import { ensemble } from './ensemble-arbitrary.ts'
 import { changedUnit, type DrawnUnit, drawnUnit, everyUnit, GLOBAL_UNIT, conflictingUnits } from './units-arbitrary.ts'
 
 /** What can be drawn of them in one cluster. */
@@ -20,6 +21,8 @@ export interface UnitPool {
   readonly needing?: fc.Arbitrary<readonly [DrawnUnit, DrawnUnit]>
   /** Two instances of one template, whose file is the same and may mean something else for each. Absent: there are none. */
   readonly siblings?: fc.Arbitrary<readonly [DrawnUnit, DrawnUnit]>
+  /** A few that speak of each other. Absent: nobody makes any up. */
+  readonly ensemble?: fc.Arbitrary<readonly DrawnUnit[]>
   /** One that every machine runs. Absent: there is none. */
   readonly everywhere?: DrawnUnit
 }
@@ -36,6 +39,7 @@ export const SAMPLE_UNITS: Units = {
     changed: changedUnit(topology),
     conflicting: conflictingUnits,
     ...pairsAmong(everyUnit(topology)),
+    ...(fleetOf(topology).length > 0 && { ensemble: ensemble(fleetOf(topology)) }),
     everywhere: GLOBAL_UNIT,
   }),
   metadata: new Map(),

@@ -4,6 +4,7 @@
 import fc from 'fast-check'
 import { fleetOf, type Topology } from '../machine/topology.ts'
 import { WAYS_TO_WRITE } from './as-written.ts'
+import { ENSEMBLE_NAMES } from './ensemble-arbitrary.ts'
 import { usualUnits } from './usual-units.ts'
 
 export interface DrawnUnit {
@@ -97,7 +98,7 @@ export const everyUnit = (topology: Topology): readonly DrawnUnit[] => [
  * they are destroyed.
  */
 export const drawnNames = (topology: Topology): ReadonlySet<string> =>
-  new Set(everyUnit(topology).map(({ name }) => name))
+  new Set([...everyUnit(topology).map(({ name }) => name), ...ENSEMBLE_NAMES])
 
 export function drawnUnit(topology: Topology): fc.Arbitrary<DrawnUnit> {
   const units = unitsFor(topology)

@@ -3,15 +3,15 @@
 import { UnitFileInvalid } from '../fleet/unit-file/parse.ts'
 import { serialiseUnitFile } from '../fleet/unit-file/serialise.ts'
 import { parseTypedUnitFile } from '../fleet/unit-file/typed.ts'
-import type { BroughtFile, Expected, WantedState } from '../invariants/history/view.ts'
+import type { AskedOfLock, BroughtFile, Expected, WantedState } from '../invariants/history/view.ts'
 import { readByJudge } from '../invariants/rules/requirements.ts'
-import { FLEETLOCK_HOST, UPDATES_HOST } from '../machine/topology.ts'
+import { FLEETLOCK_HOST, machineOf, type Topology, UPDATES_HOST } from '../machine/topology.ts'
 import type { Schedule, Step } from '../schedule/schedule.ts'
 import { type Behaviour, SOUND, UNTRUSTED } from '../worlds/world.ts'
 import { askedOfReleases } from './asked-of-releases.ts'
 import { givenConfs } from './given-confs.ts'
 
-export function expectedOf({ steps, expect }: Schedule): Expected {
+export function expectedOf({ topology, steps, expect }: Schedule): Expected {
   return {
     starts: byNumber(steps, (step) => (step.do === 'start-unit' ? step.unit : undefined)),
     notRunning: new Set(expect?.notRunning),
@@ -24,6 +24,7 @@ export function expectedOf({ steps, expect }: Schedule): Expected {
     ),
     metadata: byNumber(steps, (step) => (step.do === 'set-metadata' ? step : undefined)),
     releases: byNumber(steps, askedOfReleases),
+    locks: byNumber(steps, (step) => askedOfLock(step, topology)),
     hungServers: byNumber(steps, hungServer),
     lingersMs: byNumber(steps, (step) => (step.do === 'lose-answer' ? step.lateMs : undefined)),
     configures: givenConfs(steps),
@@ -38,6 +39,15 @@ function byNumber<T>(steps: readonly Step[], of: (step: Step) => T | undefined):
     if (value !== undefined) said.set(index + 1, value)
   }
   return said
+}
+
+function askedOfLock(step: Step, topology: Topology): AskedOfLock | undefined {
+  if (step.do === 'set-max') return { group: step.group, isDone: ({ max }) => max === step.max }
+  if (step.do !== 'unlock') return undefined
+  return {
+    group: machineOf(topology, step.machine)?.group ?? '',
+    isDone: ({ holders }) => !holders.includes(step.machine),
+  }
 }
 
 function hungServer(step: Step): string | undefined {

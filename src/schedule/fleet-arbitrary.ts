@@ -2,10 +2,10 @@
 
 import fc from 'fast-check'
 import type { UnitPool, Units } from '../actions/unit-pool.ts'
-import { drawnNames } from '../actions/units-arbitrary.ts'
+import { type DrawnUnit, drawnNames } from '../actions/units-arbitrary.ts'
 import { startUnitAction, submitUnitAction } from '../actions/units.ts'
 import type { Setting } from '../machine/setting.ts'
-import type { MachineSpec, Topology } from '../machine/topology.ts'
+import { fleetOf, type MachineSpec, type Topology } from '../machine/topology.ts'
 import { QUICK, QUICK_FLEET, REALISTIC_FLEET, type Tuning } from '../machine/tuning.ts'
 import type { Schedule, Step } from './schedule.ts'
 
@@ -70,7 +70,12 @@ export function firstUnits(setting: Setting, units: UnitPool): fc.Arbitrary<read
   if (!starts || !submits) return fc.constant([])
   const at = fc.record({ at: fc.nat({ max: 2 * setting.tuning.callTimeoutMs }) })
   const makes = fc.oneof({ weight: 6, arbitrary: starts }, { weight: 1, arbitrary: submits })
-  return fc
+  const any = fc
     .array(fc.tuple(at, makes), { minLength: 1, maxLength: MOST_UNITS })
-    .map((drawn) => drawn.map(([when, step]) => ({ when, ...step })))
+    .map((drawn) => drawn.map(([when, step]): Step => ({ when, ...step })))
+  const through = fc.constantFrom(...fleetOf(setting.topology))
+  const started = ({ name: unit, text: file }: DrawnUnit): fc.Arbitrary<Step> =>
+    fc.tuple(at, through).map(([when, machine]) => ({ when, do: 'start-unit', machine, unit, file }))
+  const together = units.ensemble?.chain((few) => fc.tuple(...few.map(started)))
+  return together ? fc.oneof({ weight: 3, arbitrary: any }, together) : any
 }

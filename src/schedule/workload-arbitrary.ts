@@ -113,7 +113,7 @@ function releases(setting: Setting): fc.Arbitrary<Workload> {
 
 const VERBS = ['start-unit', 'start-unit', 'start-unit', 'stop-unit', 'unload-unit', 'destroy-unit'] as const
 
-/** Two units that have to do with each other, and up to two more, are started; then operators change their minds again and again. */
+/** A few units that have to do with each other are started; then operators change their minds again and again. */
 function units(setting: Setting, pool: UnitPool): fc.Arbitrary<Workload> {
   const { topology, tuning } = setting
   const machines = fc.constantFrom(...fleetOf(topology))
@@ -125,13 +125,15 @@ function units(setting: Setting, pool: UnitPool): fc.Arbitrary<Workload> {
       )
   const within = (max: number, operations: fc.Arbitrary<Operation>): fc.Arbitrary<Step> =>
     fc.tuple(fc.nat({ max }), operations).map(([at, operation]) => ({ when: { at }, ...operation }))
-  return fc.tuple(relatedIn(pool), fc.array(pool.unit, { maxLength: 2 })).chain((drawn) => {
-    const few = drawn.flat()
+  const known = fc.tuple(relatedIn(pool), fc.array(pool.unit, { maxLength: 2 })).map((drawn) => drawn.flat())
+  const metadata = drawnOf(setting, 'set-metadata')
+  return fc.oneof({ weight: 2, arbitrary: known }, ...(pool.ensemble ? [pool.ensemble] : [])).chain((few) => {
     const starts = few.map((unit) => within(tuning.callTimeoutMs, asked(fc.constant(unit), ['start-unit'])))
     const change = asked(fc.constantFrom(...few), VERBS)
-    const more = [change, change, change, change, ...drawnOf(setting, 'set-metadata', 'compact')]
+    const more = [change, change, change, change, ...metadata, ...drawnOf(setting, 'compact')]
+    const later = fc.oneof({ weight: 7, arbitrary: change }, ...metadata)
     return fc
-      .tuple(fc.tuple(...starts), fc.array(within(busyMs(setting), change), { maxLength: 6 }))
+      .tuple(fc.tuple(...starts), fc.array(within(busyMs(setting), later), { maxLength: 6 }))
       .map((steps) => ({ steps: steps.flat(), more }))
   })
 }

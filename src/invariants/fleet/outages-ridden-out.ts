@@ -6,11 +6,12 @@ import type { View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
 import type { Violation } from '../verdict.ts'
 import { copiesOn } from './copies.ts'
+import { type EndedSession, endedSessionsIn } from './ended-sessions.ts'
 import { goesDown } from './going-down.ts'
 import { registryDuring, unitOf } from './registry-history.ts'
 import { killsIn } from './stops.ts'
 
-type Loss = EventOf<'fleet.fenced' | 'fleet.joined' | 'unit.state'>
+type Loss = EventOf<'fleet.fenced' | 'fleet.joined' | 'unit.state'> | EndedSession
 
 /**
  * Other judges take the end of a session for a reason to kill units, and do not ask what the reason for that was. A lease is there so
@@ -27,16 +28,17 @@ export const outagesRiddenOut: Invariant = {
     each(lossesIn(view), (loss) => tooSoon(view, loss) ?? notTriedAgain(view, loss) ?? globalKilled(view, loss)),
 }
 
-/** A boot closes its fence, with or without saying so, or registers once more. Where two machines have one id, the other one may be why. */
+/** A boot closes its fence, with or without saying so, or registers once more; or the store ends its session. Where two machines have one id, the other one may be why. */
 function* lossesIn(view: View): Generator<Loss> {
   const twins = new Set(eventsOf(view, 'fleet.duplicate').map(({ machine }) => machine))
   const joined = new Set<string>()
-  const counts = (event: Loss): boolean => !twins.has(event.machine) && !goesDown(view, event)
+  const counts = (event: Pick<Loss, 'machine' | 'at'>): boolean => !twins.has(event.machine) && !goesDown(view, event)
   for (const event of eventsAmong(view, 'fleet.fenced', 'fleet.joined')) {
     if (joined.has(event.source) && counts(event)) yield event
     joined.add(event.source)
   }
   for (const kill of killsIn(view)) if (counts(kill)) yield kill
+  yield* endedSessionsIn(view)
 }
 
 /** Who keeps a lease alive twice in its lifetime has half of it left when trouble begins, less the time that the fence needs. */
@@ -44,13 +46,14 @@ function tooSoon(view: View, loss: Loss): Violation | undefined {
   const { machine, at, id } = loss
   const { ttlSeconds = 0, fenceMs = 0 } = view.tuning.fleet ?? {}
   const ttlMs = 1_000 * ttlSeconds
-  const calmUntil = at - (ttlMs / 2 - fenceMs)
+  const calmUntil = at - (ttlMs / 2 - (loss.kind === 'session ended' ? 0 : fenceMs))
   if (!isCalm(view, at - ttlMs, calmUntil)) return undefined
   const says = `${machine} ${did(loss)} at ${clock(at)}, though nothing had disturbed the cluster until ${clock(calmUntil)}, and a session lasts ${ttlSeconds} s.`
   return { says, at, events: [id] }
 }
 
 function did(loss: Loss): string {
+  if (loss.kind === 'session ended') return 'lost its session'
   if (loss.kind === 'unit.state') return `killed ${loss.unit}`
   return loss.kind === 'fleet.fenced' ? 'gave its units up' : 'began another session'
 }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals'
 import { FleetStory, GLOBAL } from './fleet-story-fixture.ts'
-import { about, breaks } from '../updates/update-story-fixture.ts'
+import { about, breaks, says } from '../updates/update-story-fixture.ts'
 
 const DB = 'db.service'
 const running = () => new FleetStory().create(DB).run(DB, 'm0')
@@ -27,6 +27,28 @@ describe('runs-with-claim', () => {
   test('holds for a machine that stands still, and for the time of the fence after that', () => {
     const lost = running().freeze('m0').wait(5_000).expire('m0', DB).wait(1_000).thaw('m0')
     holdsOn(1, lost.wait(400).down(DB, 'm0'))
+  })
+
+  describe('when a session ends', () => {
+    const started = (story: FleetStory) => (story.tell('m1', { kind: 'fleet.started', machine: 'm1' }), story)
+    const onM1 = () => started(new FleetStory()).join('m1').create(DB).run(DB, 'm1').wait(10_000)
+    const after = (story: FleetStory) => story.lose('m1').wait(500).down(DB, 'm1', 'killed by SIGKILL')
+    const woken = (story: FleetStory) => (
+      story.say('store', { kind: 'store.member', machine: 'm0', health: 'up' }),
+      story
+    )
+
+    test('it is violated by a unit that outlasts it', () =>
+      expect(says(after(onM1()).judged(), 'runs-with-claim')).toBe(
+        'm1 still ran db.service at 00:10.0, when its session had run out.',
+      ))
+
+    test.each([
+      ['was killed before', onM1().down(DB, 'm1', 'killed by SIGKILL').wait(500).lose('m1')],
+      ['lost it early to a leader that woke up', after(woken(onM1()))],
+      ['has a new daemon, which ends the old session', after(started(onM1()))],
+      ['is on a machine that stands still', onM1().freeze('m1').lose('m1').wait(500)],
+    ])('it holds for one that %s', (_, story) => holdsOn(1, story))
   })
 
   test('says nothing of global units', () => {

@@ -1,13 +1,16 @@
 import type { MachineId } from '../../history/event.ts'
 import { type Copy, copiesOf, endOf } from './copies.ts'
+import { type EndedSession, endedSessionsIn, mayBeEarly } from './ended-sessions.ts'
 import { each, type Invariant } from '../invariant.ts'
 import { clock } from '../history/clock.ts'
 import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
+import { eventsOf } from '../history/kinds.ts'
 import { memoised } from '../history/memo.ts'
 import { fleetIdOf, registryOf, unitOf } from './registry-history.ts'
 import { movesFrom } from '../history/stood-still.ts'
 import { Timeline } from '../history/timeline.ts'
 import type { View } from '../history/view.ts'
+import type { Violation } from '../verdict.ts'
 
 /**
  * Judged by the store and by the processes that the world saw: a second copy need not have come up for it to be possible. A machine
@@ -15,14 +18,14 @@ import type { View } from '../history/view.ts'
  */
 export const runsWithClaim: Invariant = {
   id: 'runs-with-claim',
-  promise: 'A machine runs a unit only while it has the claim to it.',
+  promise: 'A machine runs a unit only while it has the claim to it, and has stopped it before its session runs out.',
   nature: 'safety',
   cases: 'start',
   judge: (view) =>
     each(claimableIn(view), ({ copy, id }) => {
       const { machine, unit, up } = copy
       const without = firstWithout(view, copy, id)
-      if (without === undefined) return undefined
+      if (without === undefined) return outlastsSession(view, copy, id)
       const { holder, event } = without
       const why = holder === undefined ? 'nobody had the claim to it' : `${holder} had the claim to it`
       const at = Math.max(up.at, without.at)
@@ -67,6 +70,26 @@ function firstWithout(view: View, copy: Copy, id: MachineId): Held | undefined {
     (held) => held.holder !== id && movesFrom(view, [machine], Math.max(from, held.at)) < until,
   )
 }
+
+/**
+ * The claim outlasts the session by a lifetime, since the store may end a lease that it has just prolonged. That is no time in hand: a
+ * machine that uses some of it up after each lease that runs out has its units run twice after one that ends early.
+ */
+function outlastsSession(view: View, copy: Copy, id: MachineId): Violation | undefined {
+  const { machine, unit, up } = copy
+  const until = Math.min(endOf(copy), view.endedAt) - CLOCK_SLACK_MS
+  const ended = [...(endedByMachine(view).get(id)?.between(up.at, until) ?? [])].find(
+    (session) => movesFrom(view, [machine], session.at) < until && !mayBeEarly(view, session),
+  )
+  if (ended === undefined || eventsOf(view, 'machine.starved').length > 0) return undefined
+  const says = `${machine} still ran ${unit} at ${clock(ended.at)}, when its session had run out.`
+  return { says, at: ended.at, events: [up.id, ended.id] }
+}
+
+const endedByMachine = memoised((view): ReadonlyMap<MachineId, Timeline<EndedSession>> => {
+  const groups = Map.groupBy(endedSessionsIn(view), ({ machine }) => machine)
+  return new Map([...groups].map(([id, sessions]) => [id, new Timeline(sessions, ({ at }) => at)]))
+})
 
 const holdersOf = memoised((view): ReadonlyMap<string, Timeline<Held>> => {
   const writes = Array.from(registryOf(view), ({ jobs }) => jobs).flat()

@@ -52,6 +52,12 @@ export interface AskedOfReleases {
   readonly isInOrder: (catalogue: Catalogue) => boolean
 }
 
+/** What an operator asks of the reboot lock of a group. */
+export interface AskedOfLock {
+  readonly group: string
+  readonly isDone: (semaphore: Semaphore) => boolean
+}
+
 /** What an operator configures a machine with. */
 export interface GivenConf {
   readonly machine: MachineId
@@ -99,6 +105,8 @@ export interface Expected {
   readonly metadata: ReadonlyMap<number, SetKey>
   /** What operators ask of the update server, by the step's number. */
   readonly releases: ReadonlyMap<number, AskedOfReleases>
+  /** What operators ask of reboot locks, by the step's number. */
+  readonly locks: ReadonlyMap<number, AskedOfLock>
   /** The server that a step makes stand still, by the step's number. Of machines the world tells that. */
   readonly hungServers: ReadonlyMap<number, MachineId>
   /** How long after the end of a fault calls may arrive that it has held up, by the step's number. In milliseconds. */
@@ -117,6 +125,7 @@ const NOTHING_EXPECTED: Expected = {
   files: new Map(),
   metadata: new Map(),
   releases: new Map(),
+  locks: new Map(),
   hungServers: new Map(),
   lingersMs: new Map(),
   configures: undefined,

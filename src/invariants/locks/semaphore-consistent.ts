@@ -1,4 +1,5 @@
 import { explanations, show } from './explain.ts'
+import { ordersDone } from './lock-orders.ts'
 import { both, each, type Invariant } from '../invariant.ts'
 import { clock } from '../history/clock.ts'
 
@@ -25,12 +26,13 @@ export const semaphoreConsistent: Invariant = {
     const unwritten = view.attempts.flatMap(({ begun, ended }) =>
       ended?.outcome !== 'ok' || ended.revision === undefined || known.has(ended.revision) ? [] : [{ begun, ended }],
     )
-    return both(explained, () =>
+    const written = both(explained, () =>
       each(unwritten, ({ begun, ended }) => ({
         says: `${begun.by} was told that its ${begun.operation} was written as revision ${ended.revision}, which the store never had.`,
         at: ended.at,
         events: [begun.id, ended.id],
       })),
     )
+    return both(written, () => ordersDone(view))
   },
 }

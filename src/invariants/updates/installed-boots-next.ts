@@ -25,7 +25,12 @@ export const installedBootsNext: Invariant = {
       /** It may have left the boot order, and may be there still. */
       let isReplaced = false
       let loading = false
+      let booted: EventOf<'boot.slot'> | undefined
       for (const event of traceOf(view, id)) {
+        if (booted && waitsForReboot(event) === booted.version) {
+          const says = `${id} said at ${clock(event.at)} that ${booted.version} waits for the reboot, which it has run since ${clock(booted.at)}.`
+          return violated({ says, at: event.at, events: [booted.id, event.id] })
+        }
         const other = installed && !(isReplaced && event.kind === 'boot.slot') ? otherThan(installed, event) : undefined
         if (installed && other !== undefined) {
           const said = `${id} said at ${clock(installed.at)} that it would boot ${installed.version} from slot ${installed.slot} next`
@@ -39,7 +44,7 @@ export const installedBootsNext: Invariant = {
         else if (event.kind === 'machine.off') {
           if (loading && event.why === 'power-cut') installed = undefined
         } else if (event.kind === 'boot.slot') {
-          loading = false
+          ;[loading, booted] = [false, event]
           if (installed !== undefined && !isReplaced) judged++
           installed = undefined
         }
@@ -48,6 +53,10 @@ export const installedBootsNext: Invariant = {
     return held(judged)
   },
 }
+
+/** The release of which the event says so. */
+const waitsForReboot = (event: MachineEvent): string | null =>
+  event.kind === 'update.status' && event.status === 'UPDATE_STATUS_UPDATED_NEED_REBOOT' ? event.version : null
 
 /** What the machine does or says instead, as half a sentence. */
 function otherThan({ version, slot }: Installed, event: MachineEvent): string | undefined {
@@ -59,8 +68,8 @@ function otherThan({ version, slot }: Installed, event: MachineEvent): string | 
       return event.version === version ? `${when} that it had fallen back from that, without a boot` : undefined
     case 'update.status': {
       if (event.status === 'UPDATE_STATUS_IDLE') return `${when} that no update waits for the reboot`
-      const isOther = event.status === 'UPDATE_STATUS_UPDATED_NEED_REBOOT' && event.version && event.version !== version
-      return isOther ? `${when} that ${event.version} waits for the reboot` : undefined
+      const other = waitsForReboot(event)
+      return other && other !== version ? `${when} that ${other} waits for the reboot` : undefined
     }
     default:
       return undefined

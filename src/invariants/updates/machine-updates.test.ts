@@ -195,6 +195,14 @@ describe('installed-boots-next', () => {
     expect(says(story.judged(), 'installed-boots-next')).toMatch(sentence)
   })
 
+  test('is violated by one that says after the reboot that the update still waits', () => {
+    const story = offered().grant('m0', '2.0.0').install('m0', '2.0.0').reboot('m0').boot('m0', 'b', '2.0.0')
+    story.tell('m0', { ...OTHER, version: '2.0.0' })
+    expect(says(story.judged(), 'installed-boots-next')).toMatch(
+      /that 2\.0\.0 waits for the reboot, which it has run since /,
+    )
+  })
+
   test('holds where the power failed before the boot loader could say what it starts', () => {
     const story = offered().grant('m0', '2.0.0').install('m0', '2.0.0').reboot('m0')
     story.tell('m0', { kind: 'boot.started', machine: 'm0', boot: 2 })
