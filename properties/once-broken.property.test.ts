@@ -86,6 +86,43 @@ const found: Readonly<Record<string, Found>> = {
       { when: { at: 500 }, do: 'stop-unit', machine: 'm1', unit: 'b.service' },
     ],
   },
+  'no boot was good, since a unit was waited for that needs one which lacks another': {
+    topology: cluster({ both: 3 }),
+    seeds: 5,
+    steps: [
+      { when: { at: 0 }, do: 'start-unit', machine: 'm1', unit: 'a.service', file: WITH_B },
+      {
+        when: { at: 0 },
+        do: 'load-unit',
+        machine: 'm1',
+        unit: 'b.service',
+        file: `[Unit]\nBindsTo=c.service\n\n${PLAIN}`,
+      },
+      { when: { at: 2_000 }, do: 'ask-reboot', machine: 'm1' },
+      { when: { at: 2_100 }, do: 'ask-reboot', machine: 'm2' },
+    ],
+  },
+  'nor where that needs a global unit which spares its machine': {
+    topology: cluster({ both: 3 }),
+    seeds: 5,
+    steps: [
+      {
+        when: { at: 0 },
+        do: 'start-unit',
+        machine: 'm1',
+        unit: 'a.service',
+        file: `[Unit]\nRequires=b.service\n\n${PLAIN}`,
+      },
+      {
+        when: { at: 0 },
+        do: 'start-unit',
+        machine: 'm1',
+        unit: 'b.service',
+        file: `${PLAIN}\n[X-Fleet]\nGlobal=true\nConflicts=a.service\n`,
+      },
+      { when: { at: 2_000 }, do: 'ask-reboot', machine: 'm1' },
+    ],
+  },
   'a machine that comes last waited for one that had the release, and could not say so any more': {
     topology: {
       machines: UPDATING.machines.map((machine) =>

@@ -68,32 +68,36 @@ const FLAGS = fc.constantFrom('', '', '', '', '', ' --stop-ms 300', ' --ignore-t
 const section = (name: string, lines: readonly string[]): readonly string[] =>
   lines.length === 0 ? [] : [`[${name}]\n${lines.join('\n')}\n`]
 
-function unitAmong(name: string, others: readonly string[], machines: readonly string[]): fc.Arbitrary<DrawnUnit> {
+/** @param alike lines for fleet that all have */
+function unitAmong(
+  name: string,
+  others: readonly string[],
+  machines: readonly string[],
+  alike: readonly string[],
+): fc.Arbitrary<DrawnUnit> {
   return fc.tuple(forSystemd(others), FLAGS, forFleet(others, machines)).map(([unit, flags, fleet]) => ({
     name,
     text: [
       ...section('Unit', unit),
       ...section('Service', [`ExecStart=/usr/bin/app${flags}`]),
-      ...section('X-Fleet', fleet),
+      ...section('X-Fleet', [...new Set([...fleet, ...alike])]),
     ].join('\n'),
   }))
 }
 
 /**
- * Two to five units, which name none but each other.
+ * Two to five units, which name none but each other. Every second time all are to be in one zone: left to itself, fleet spreads them,
+ * and they never meet.
  * @param machines the ids of those that run units
  */
-export const ensemble = (machines: readonly string[]): fc.Arbitrary<readonly DrawnUnit[]> =>
-  fc.noBias(
-    fc.shuffledSubarray([...ENSEMBLE_NAMES], { minLength: 2 }).chain((names) =>
-      fc.tuple(
-        ...names.map((name) =>
-          unitAmong(
-            name,
-            names.filter((other) => other !== name),
-            machines,
-          ),
-        ),
+export function ensemble(machines: readonly string[]): fc.Arbitrary<readonly DrawnUnit[]> {
+  const cast = fc.shuffledSubarray([...ENSEMBLE_NAMES], { minLength: 2 })
+  const zone = sometimes(2, fc.constantFrom(['MachineMetadata=zone=a'], ['MachineMetadata=zone=b']))
+  return fc.noBias(
+    fc
+      .tuple(cast, zone)
+      .chain(([names, alike]) =>
+        fc.tuple(...names.map((name, index) => unitAmong(name, names.toSpliced(index, 1), machines, alike))),
       ),
-    ),
   )
+}

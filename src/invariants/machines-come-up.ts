@@ -1,16 +1,20 @@
+import type { EventOf, MachineId } from '../history/event.ts'
 import { bootedWell } from './history/booted-well.ts'
 import { sharesId } from './fleet/registry-history.ts'
 import { held, type Invariant, undecided, violated } from './invariant.ts'
-import { hasSlots } from './history/kinds.ts'
+import { placeOf } from './fleet/by-subject.ts'
+import { eventsOf, hasSlots } from './history/kinds.ts'
+import { hasQuorum } from './history/quorum.ts'
 import { clock } from './history/clock.ts'
-import { toleratedMs, settlingOf, UNSETTLED } from './history/settling.ts'
+import { type Settling, settlingOf, toleratedMs, UNSETTLED } from './history/settling.ts'
 import { traceOf } from './history/traces.ts'
+import type { View } from './history/view.ts'
 import { goneIn, needsLostStore, stillOpen, waitOf, waitsOf } from './waits.ts'
 
 /**
  * Judged at the end of settling. Where machines have slots, one that gets a release which does not boot must fall back: it is
  * a violation if it is still down after half of the time that settling may take, counted from when the last fault was mended
- * or it last began a reboot. Otherwise a machine that may still come up leaves the verdict undecided.
+ * or it last began a reboot. So it is where one without slots waits that long for nothing. Otherwise a machine that may still come up leaves the verdict undecided.
  */
 export const machinesComeUp: Invariant = {
   id: 'machines-come-up',
@@ -33,7 +37,7 @@ export const machinesComeUp: Invariant = {
       const says = `${id} has not booted well since ${good ? clock(good.at) : 'the run began'}, though it has power`
       const rebooted = trace.findLast((event) => event.kind === 'reboot.started')
       const chanceMs = judged.at - Math.max(settle.at, rebooted?.at ?? 0)
-      if (hasSlots(view) && chanceMs >= toleratedMs(view)) {
+      if (hasSlots(view) ? chanceMs >= toleratedMs(view) : waitsForNothing(view, id, settling)) {
         return violated({ says: `${says}.`, at: judged.at, events: last ? [last.id] : [] })
       }
       if (waitOf(view, id)?.forGood === false) early = true
@@ -42,3 +46,19 @@ export const machinesComeUp: Invariant = {
     return open === undefined ? held(present.length) : undecided(open)
   },
 }
+
+/**
+ * Its boot has been under way for long, and meanwhile the store had its majority and no unit was on its way: a boot may wait for those.
+ * Such a machine keeps its slot of the lock, and nobody of its group reboots any more.
+ */
+function waitsForNothing(view: View, id: MachineId, { settle, judged }: Settling): boolean {
+  const since = judged.at - toleratedMs(view)
+  const last = traceOf(view, id).findLast(({ kind }) => BOOT_TURNS.has(kind))
+  if (last?.kind !== 'boot.started' || Math.max(last.at, settle.at) > since || !hasQuorum(view)) return false
+  const states = new Map(eventsOf(view, 'unit.state').map((state) => [placeOf(state), state]))
+  const isOnItsWay = ({ active, sub }: EventOf<'unit.state'>): boolean =>
+    active === 'deactivating' || (active === 'activating' && sub !== 'auto-restart')
+  return ![...states.values()].some((state) => isOnItsWay(state) || state.at > since)
+}
+
+const BOOT_TURNS: ReadonlySet<string> = new Set(['boot.started', 'reboot.started', 'machine.off'])

@@ -43,7 +43,11 @@ describe('drawn schedules', () => {
       fc.property(arbitrary, ({ without, having }) => {
         expect(of(without, 'publish')).toEqual([])
         expect(having.topology).toBe(channelled)
-        expect(of(having, 'promote')[0]).toMatchObject({ version: '1.1.0', channel: 'beta' })
+        const [{ version, channel } = {}] = of(having, 'promote')
+        expect([channel, of(having, 'publish').map((step) => step.version)]).toEqual([
+          'beta',
+          expect.arrayContaining([version]),
+        ])
       }),
       { numRuns: 50 },
     )

@@ -10,7 +10,7 @@ import { QUICK, QUICK_UPDATES, REALISTIC, REALISTIC_UPDATES, type Tuning } from 
 import { barrageArbitrary } from './barrage-arbitrary.ts'
 import { policed } from './calendar-arbitrary.ts'
 import { withChannels } from './channels-arbitrary.ts'
-import { withFleet, withFleetTimes, withoutDuty } from './fleet-arbitrary.ts'
+import { withFleet, withFleetTimes, withHabits, withoutDuty } from './fleet-arbitrary.ts'
 import { withTimeForFloors } from './left-behind-arbitrary.ts'
 import { withLateChanges } from './late-changes-arbitrary.ts'
 import { atPace, edgesOf, pacedFor } from './own-times.ts'
@@ -97,7 +97,7 @@ function schedulesOf(options: ScheduleOptions): fc.Arbitrary<Schedule> {
     maxSteps === undefined
       ? fc.oneof({ weight: 3, arbitrary: stories }, { weight: 2, arbitrary: fc.noBias(barrages) })
       : stories
-  return units === SAMPLE_UNITS ? drawn.map(withoutDuty) : drawn // a person's own units are to run
+  return units === SAMPLE_UNITS ? drawn.map(withHabits).map(withoutDuty) : drawn // a person's own units are to run as they are
 }
 
 function settings(options: ScheduleOptions): fc.Arbitrary<Setting> {

@@ -1,12 +1,14 @@
 // Draws clusters that run units, and the first units on them.
 
 import fc from 'fast-check'
+import { HABITS } from '../actions/as-written.ts'
 import type { UnitPool, Units } from '../actions/unit-pool.ts'
 import { type DrawnUnit, drawnNames } from '../actions/units-arbitrary.ts'
 import { startUnitAction, submitUnitAction } from '../actions/units.ts'
 import type { Setting } from '../machine/setting.ts'
 import { fleetOf, type MachineSpec, type Topology } from '../machine/topology.ts'
 import { QUICK, QUICK_FLEET, REALISTIC_FLEET, type Tuning } from '../machine/tuning.ts'
+import { below, scattered } from './chance.ts'
 import type { Schedule, Step } from './schedule.ts'
 
 const MOST_UNITS = 4
@@ -53,6 +55,16 @@ export const fleetTimes = (tuning: Tuning): Tuning =>
   tuning.bootMs === QUICK.bootMs
     ? { ...tuning, fleet: QUICK_FLEET, settleMs: tuning.settleMs + 12_000 }
     : { ...tuning, fleet: REALISTIC_FLEET }
+
+/** Each habit is that of one schedule in four. */
+export function withHabits(schedule: Schedule): Schedule {
+  const habits = HABITS.filter((_, index) => below(4, scattered(schedule.seed), 100 + index) === 0)
+  const written = (step: Step): Step =>
+    'file' in step && step.file !== undefined
+      ? { ...step, file: habits.reduce((text, write) => write(text, step.unit), step.file) }
+      : step
+  return habits.length === 0 ? schedule : { ...schedule, steps: schedule.steps.map(written) }
+}
 
 /** The schedule, which says of the units that were drawn for it that they need not run. */
 export function withoutDuty(schedule: Schedule): Schedule {

@@ -195,10 +195,13 @@ function regrouped({ topology, tuning }: Schedule, chance: number): readonly Ste
   if (machine === undefined || membersOf(topology).length === 0) return []
   const plusMs = below(tuning.goodAfterMs, chance, 10)
   const text = `LOCKSMITHD_GROUP=${CLOSED}\nREBOOT_STRATEGY=off\n`
+  // also by hand it would reboot beside its old group; said twice, since the store may be away at first
+  const closed = { do: 'set-max', group: CLOSED, max: 0 } as const
   return [
-    { when: { at: 0 }, do: 'set-max', group: CLOSED, max: 0 }, // also by hand it would reboot beside its old group
+    { when: { at: 0 }, ...closed },
     { when: { at: 0 }, do: 'ask-reboot', machine },
     { when: { on: 'boot.started', machine, plusMs }, do: 'configure', machine, text },
+    { when: { on: 'boot.good', machine, plusMs: tuning.callTimeoutMs }, ...closed },
     { when: { on: 'boot.good', machine, plusMs: 5 * tuning.callTimeoutMs }, do: 'operator-reboot', machine },
   ]
 }

@@ -9,6 +9,7 @@ import { relatedIn, type UnitPool } from '../actions/unit-pool.ts'
 import type { DrawnUnit } from '../actions/units-arbitrary.ts'
 import type { Setting } from '../machine/setting.ts'
 import { fleetOf, hasFleet, hasUpdates, membersOf, updatersOf } from '../machine/topology.ts'
+import { busyCatalogue } from './busy-catalogue-arbitrary.ts'
 import { configuredWrongly } from './long-stories-arbitrary.ts'
 import { delayed, firstRelease, releaseArbitrary, rising } from './releases-arbitrary.ts'
 import type { Operation, Step } from './schedule.ts'
@@ -44,24 +45,32 @@ const drawnOf = (setting: Setting, ...names: readonly (keyof typeof actions)[]):
 /** So many machines at most reboot in rounds: more would only wait. */
 const MOST_REBOOTING = 4
 
-/** Machines are asked to reboot at the same time, and some again as soon as they are back. */
+/** Machines are asked to reboot at the same time, and some again as soon as they are back. One may be rebooted by hand. */
 function rebootRounds(setting: Setting): fc.Arbitrary<Workload> {
   const { topology, tuning } = setting
   const machines = reboots(topology)
   const maxLength = Math.min(machines.length, MOST_REBOOTING)
   const soon = fc.oneof(fc.nat({ max: 20 }), fc.nat({ max: tuning.callTimeoutMs }))
-  const more = membersOf(topology).length === 0 ? [] : drawnOf(setting, 'operator-reboot', 'unlock', 'set-max')
+  const hasStore = membersOf(topology).length > 0
+  const more = hasStore ? drawnOf(setting, 'operator-reboot', 'unlock', 'set-max') : []
   return fc
     .record({
       asked: fc.shuffledSubarray([...machines], { minLength: hasFleet(topology) ? 0 : maxLength, maxLength }),
       at: hasFleet(topology) ? fc.nat({ max: 4 * tuning.callTimeoutMs }) : fc.constant(0),
       again: fc.array(soon, { maxLength: hasFleet(topology) ? 1 : maxLength }),
+      byHand: fc.integer({ min: 1, max: 2 * MOST_REBOOTING }),
     })
-    .map(({ asked, at, again }) => ({
-      steps: asked.flatMap((machine, index) => {
+    .map(({ asked, at, again, byHand }) => ({
+      steps: asked.flatMap((machine, index): readonly Step[] => {
         const plusMs = again[index]
-        const ask: Step = { when: { at }, do: 'ask-reboot', machine }
-        return plusMs === undefined ? [ask] : [ask, { ...ask, when: { on: 'boot.good', machine, plusMs } }]
+        const first: Step = {
+          when: { at },
+          do: index === byHand && hasStore ? 'operator-reboot' : 'ask-reboot',
+          machine,
+        }
+        return plusMs === undefined
+          ? [first]
+          : [first, { when: { on: 'boot.good', machine, plusMs }, do: 'ask-reboot', machine }]
       }),
       more: hasFleet(topology) ? [] : more,
     }))
@@ -106,9 +115,11 @@ function releases(setting: Setting): fc.Arbitrary<Workload> {
     'configure',
     'ask-reboot',
   )
-  return fc
+  const straight = fc
     .tuple(firstRelease(setting, brisk), fc.array(later, { maxLength: 1 }), onceMore, slips)
-    .map(([first, then, asks, slip]) => ({ steps: rising([first, ...then, asks, slip]), more }))
+    .map(([first, then, asks, slip]) => rising([first, ...then, asks, slip]))
+  const winding = busyCatalogue(setting)
+  return fc.oneof({ weight: 3, arbitrary: straight }, ...(winding ? [winding] : [])).map((steps) => ({ steps, more }))
 }
 
 const VERBS = ['start-unit', 'start-unit', 'start-unit', 'stop-unit', 'unload-unit', 'destroy-unit'] as const

@@ -8,6 +8,7 @@ import type { UnitState } from '../registry/codecs.ts'
 import { jobKey, JOBS, stateKey } from '../registry/keys.ts'
 import { readRange } from '../registry/read-range.ts'
 import { readStates } from '../registry/states.ts'
+import { desiredOn } from '../placement/desired.ts'
 import { lacksUnit } from '../placement/ties.ts'
 import type { Job, Snapshot } from '../snapshot.ts'
 import { isRefused, type Readiness, readinessOf, together } from './readiness.ts'
@@ -27,11 +28,13 @@ export function* clusterReadiness(parts: FleetParts): Program<Readiness> {
 }
 
 /** It has a machine, and what it needs there. No agent loads a unit whose target state cannot be read. */
-function isToRun({ unit, targetState, target }: Job, { jobs }: Snapshot): boolean {
+function isToRun({ unit, targetState, target }: Job, snapshot: Snapshot): boolean {
   if (unit === undefined || targetState !== 'launched' || unit.requirements.global || target === undefined) return false
   return !lacksUnit(unit, (name) => {
-    const { unit: other, target: there, targetState: state = 'inactive' } = jobs.get(name) ?? {}
-    return state !== 'inactive' && (there === target || other?.requirements.global === true)
+    const { unit: other, target: there, targetState: state = 'inactive' } = snapshot.jobs.get(name) ?? {}
+    // a global unit spares the machines that are not what it requires, or have its rival
+    if (other?.requirements.global) return desiredOn(snapshot, target).units.get(name)?.unit
+    return state !== 'inactive' && there === target ? other : undefined
   })
 }
 

@@ -29,7 +29,7 @@ export function readinessOf({ cache, config, session, manager }: FleetParts): Re
   const { units } = desiredOn(snapshot, config.machine)
   return together(
     [...units].map(([name, desired]) =>
-      lacksUnit(desired.unit, (other) => units.has(other)) ? 'back' : readinessHere(desired, here.get(name)),
+      lacksUnit(desired.unit, (other) => units.get(other)?.unit) ? 'back' : readinessHere(desired, here.get(name)),
     ),
   )
 }

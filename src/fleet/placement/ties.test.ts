@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals'
 import { readUnit } from '../read-unit.ts'
 import type { TargetState } from '../unit.ts'
 import type { DesiredUnit } from './desired.ts'
-import { onCall, tiesOf } from './ties.ts'
+import { lacksUnit, onCall, tiesOf } from './ties.ts'
 
 const fileOf = (...unit: readonly string[]): string =>
   `[Unit]\n${unit.join('\n')}\n\n[Service]\nExecStart=/usr/bin/app\n`
@@ -28,6 +28,14 @@ function units(all: Readonly<Record<string, readonly [Exclude<TargetState, 'inac
     }),
   )
 }
+
+test('a unit lacks what those lack that it needs, and nothing in a circle', () => {
+  const lacks = (last: string): boolean => {
+    const here = units({ 'a.service': ['launched', 'Requires=b.service'], 'b.service': ['loaded', last] })
+    return lacksUnit(here.get('a.service')!.unit, (name) => here.get(name)?.unit)
+  }
+  expect(['BindsTo=c.service', 'Wants=c.service', 'Requires=a.service'].map(lacks)).toEqual([true, false, false])
+})
 
 test('what is only loaded is on call for what is to run, also in turn', () => {
   const chain = {

@@ -55,9 +55,20 @@ function read({ name, options }: Written): Ties {
   }
 }
 
-/** Whether it needs a unit that is not to be on its machine: systemd does not start it then, however long one waits. */
-export const lacksUnit = (unit: Written, isToBeHere: (name: UnitName) => boolean): boolean =>
-  !tiesOf(unit).needs.every(isToBeHere)
+/**
+ * Whether it needs a unit that is not to be on its machine, or one that does so in turn: systemd does not start it then, however long
+ * one waits.
+ * @param here undefined: that unit is not to be on the machine
+ */
+export function lacksUnit(first: Unit, here: (name: UnitName) => Unit | undefined): boolean {
+  const needed = new Set(tiesOf(first).needs)
+  for (const name of needed) {
+    const unit = here(name)
+    if (unit === undefined) return true
+    for (const next of tiesOf(unit).needs) needed.add(next)
+  }
+  return false
+}
 
 /**
  * All that systemd may start because of a unit, also in turn.

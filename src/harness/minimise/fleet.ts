@@ -74,7 +74,7 @@ export function plainUnits(search: Search): void {
     called(text).replaceAll(INSTANCE, (name) => String(instances.indexOf(name) + 1 || name))
   ;[single, numbered, called].some((by) => search.try(renaming(best, by)))
   eachStep(search, (step) =>
-    bringsUnit(step) ? [PLAIN_FILE, ...plainerFiles(step.file)].map((file) => ({ ...step, file })) : [],
+    bringsUnit(step) ? [PLAIN_FILE, ...plainerFiles(step.file, step.unit)].map((file) => ({ ...step, file })) : [],
   )
 }
 
@@ -82,9 +82,9 @@ const COMMANDS = /^ExecStart=.*\n/gm
 
 /**
  * With a program that is told nothing, or one thing less; with its last command alone; with no empty lines but between sections; with
- * the usual words for yes and for another unit; with one unit less in a list.
+ * the usual words for yes, for its own name and for another unit; with one unit less in a list.
  */
-function plainerFiles(file: string): readonly string[] {
+function plainerFiles(file: string, unit: string): readonly string[] {
   const last = file.match(COMMANDS)?.at(-1) ?? ''
   const tidy = `${file.replaceAll(/\s*\n/g, '\n').trim().replaceAll('\n[', '\n\n[')}\n`
   return [
@@ -92,6 +92,7 @@ function plainerFiles(file: string): readonly string[] {
     ...[...last.matchAll(/ --[\w-]+(?: [^\s-]\S*)?/g)].map(([option]) => file.replace(option, '')),
     file.replaceAll(COMMANDS, '').replace('[Service]\n', (section) => section + last),
     tidy,
+    file.replaceAll('%p', unit.replace(/[@.].*/, '')),
     file.replace(/^Global=.*$/m, 'Global=true'),
     file.replace(/^(?:OnFailure|Requisite)=/m, 'Requires='),
     ...[...file.matchAll(/(?<=^\w+=.*\.service) \S+\.service\b/gm)].map(([name]) => file.replace(name, '')),

@@ -3,6 +3,7 @@ import type { Unit } from '../../fleet/unit.ts'
 import type { MachineId } from '../../history/event.ts'
 import { each, type Invariant } from '../invariant.ts'
 import { clock } from '../history/clock.ts'
+import { hasPlaceFor } from './places.ts'
 import { registryOf, versionsDuring } from './registry-history.ts'
 import type { RegistryVersion } from './registry-version.ts'
 import type { View } from '../history/view.ts'
@@ -69,7 +70,9 @@ function mayLeave({ unit, machine: id, version }: Taken, { revision, snapshot }:
     other !== undefined &&
     other.targetState !== 'inactive' &&
     (other.target === id || other.unit === undefined || other.unit.requirements.global)
-  if (requirements.peers.some((peer) => !isThere(jobs.get(peer)))) return true
+  const mayBeMissing = (peer: Job | undefined): boolean =>
+    !isThere(peer) || (peer?.unit?.requirements.global === true && !hasPlaceFor(snapshot, peer.unit, id))
+  if (requirements.peers.some((peer) => mayBeMissing(jobs.get(peer)))) return true
   for (const other of jobs.values()) {
     if (other.name === name || other.targetState === 'inactive') continue
     if (other.unit && hasToYield(unit, other.unit)) return true

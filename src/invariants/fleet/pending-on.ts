@@ -4,7 +4,7 @@ import { claimsOf } from '../../fleet/placement/claims-of.ts'
 import { desiredOn, type DesiredUnit } from '../../fleet/placement/desired.ts'
 import type { Snapshot } from '../../fleet/snapshot.ts'
 import type { EventOf, MachineId } from '../../history/event.ts'
-import { onCall, tiesOf } from '../rules/ties.ts'
+import { hasAllItNeeds, onCall, tiesOf } from '../rules/ties.ts'
 import type { UnitProcesses } from './unit-processes.ts'
 import type { UnitRecords } from './unit-records.ts'
 
@@ -30,7 +30,7 @@ export function* pendingOn(known: KnownOfUnits, id: MachineId): Generator<string
   }
   for (const wanted of units.values()) {
     const { name } = wanted.unit
-    const lacks = tiesOf(wanted.unit).needs.some((other) => !units.has(other))
+    const lacks = !hasAllItNeeds(wanted.unit, (other) => units.get(other)?.unit)
     const why = pendingFor(known, wanted, id, shown?.get(name), { isCalled: called.has(name), lacks })
     if (why !== undefined) yield why
   }

@@ -17,14 +17,21 @@ export const isToHavePlace = (job: Job): job is Job & { readonly unit: Unit } =>
   nameInfo(job.name)?.kind !== 'template'
 
 /** The machine is there and is what the unit requires, its peers are there, and nothing that conflicts with it. */
-export function hasPlaceFor({ jobs, machines }: Snapshot, unit: Unit, id: MachineId): boolean {
+export function hasPlaceFor(registry: Snapshot, unit: Unit, id: MachineId): boolean {
+  const { jobs, machines } = registry
   const machine = machines.get(id)
   if (!machine || machine.lost) return false
   const { requirements } = unit
   if (!isItsMachine(requirements, id) || !hasItsMetadata(requirements, machine.metadata)) return false
-  if (!requirements.peers.every((peer) => jobs.get(peer)?.target === id)) return false
+  if (!requirements.peers.every((peer) => isOn(registry, jobs.get(peer), id))) return false
   return [...jobs.values()].every((other) => {
     const mayBeThere = other.target === id || (other.unit?.requirements.global && other.targetState !== 'inactive')
     return !mayBeThere || !other.unit || !areInConflict(unit, other.unit)
   })
+}
+
+/** A global unit is wherever it has a place. fleet takes none that has peers. */
+function isOn(registry: Snapshot, job: Job | undefined, id: MachineId): boolean {
+  if (!job?.unit?.requirements.global) return job?.target === id
+  return isToHavePlace(job) && job.unit.requirements.peers.length === 0 && hasPlaceFor(registry, job.unit, id)
 }

@@ -47,3 +47,16 @@ test('a unit is not where another one replaces it', () => {
   expect(wrong(together(service('Replaces=d*')))).toBe(`${DB} is on m1, where ${WEB} replaces it`)
   expect(wrong(together(service('Replaces=other.service')))).toBeUndefined()
 })
+
+test('nor does it stay where its peer has left, or the metadata has changed', () => {
+  const following = () =>
+    together(service('MachineOf=a.service', `MachineOf=${DB}`))
+      .load(WEB, 'm1')
+      .load(DB, 'm1')
+  const withPeers = () => following().create('a.service').place('a.service', 'm1').load('a.service', 'm1')
+  expect(wrong(withPeers())).toBeUndefined()
+  expect(wrong(withPeers().destroy(DB).unload(DB, 'm1'))).toBe(`${WEB} is on m1, and its peer ${DB} is not`)
+  const zoned = () => placed(service('MachineMetadata=zone=a')).metadata('m1', 'zone', 'a').load(DB, 'm1')
+  expect(wrong(zoned())).toBeUndefined()
+  expect(wrong(zoned().metadata('m1', 'zone', 'b'))).toBe(`${DB} is on m1, whose metadata is not what it requires`)
+})

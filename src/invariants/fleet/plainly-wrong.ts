@@ -1,28 +1,50 @@
-// What is plainly wrong in a cluster that has come to rest: a unit is not where it is to be, or is where another one replaces it. The
+// What is plainly wrong in a cluster that has come to rest: a unit is not where it is to be, or is where it may not stay. The
 // reference's own placement is asked for all that is less plain; but a mistake in there could have it say that no unit is to run.
 
-import type { Snapshot } from '../../fleet/snapshot.ts'
+import type { Job, Snapshot } from '../../fleet/snapshot.ts'
+import type { MachineId } from '../../history/event.ts'
 import { fleetAtEnd } from './fleet-at-end.ts'
 import { cameToRest, type Settling } from '../history/settling.ts'
 import type { View } from '../history/view.ts'
 import { hasPlaceFor, isPlain, isToHavePlace } from './places.ts'
-import { isReplacedBy } from '../rules/units.ts'
+import { hasItsMetadata, isReplacedBy } from '../rules/units.ts'
 import { registryDuring, sharesId } from './registry-history.ts'
 
 /** As half a sentence; undefined: nothing, or the cluster has not come to rest. */
 export function plainlyWrong(view: View, { settle, judged }: Settling): string | undefined {
   const registry = cameToRest(view, settle) ? registryDuring(view, judged.at, judged.at).at(-1) : undefined
   if (registry?.leader === undefined || registry.unreadable.length > 0) return undefined
-  return isPlain(registry) ? missing(view, registry) : replaced(registry)
+  return stranded(view, registry) ?? (isPlain(registry) ? missing(view, registry) : replaced(registry))
 }
+
+/** What a unit requires has to hold for as long as it stays, and not only when it comes. */
+function stranded(view: View, registry: Snapshot): string | undefined {
+  const shown = fleetAtEnd(view)
+  for (const job of registry.jobs.values()) {
+    if (!isToHavePlace(job)) continue
+    const { name, unit } = job
+    for (const id of placesOf(job, registry).filter((each) => shown.shows(each, name) && !sharesId(view, each))) {
+      const metadata = registry.machines.get(id)?.metadata
+      if (metadata && !hasItsMetadata(unit.requirements, metadata))
+        return `${name} is on ${id}, whose metadata is not what it requires`
+      const peer = unit.requirements.peers.find((other) => !shown.shows(id, other))
+      if (peer !== undefined) return `${name} is on ${id}, and its peer ${peer} is not`
+    }
+  }
+  return undefined
+}
+
+const placesOf = ({ unit, target }: Job, { machines }: Snapshot): readonly MachineId[] =>
+  unit?.requirements.global ? [...machines.keys()] : target === undefined ? [] : [target]
 
 function missing(view: View, registry: Snapshot): string | undefined {
   const shown = fleetAtEnd(view)
   for (const job of registry.jobs.values()) {
     if (!isToHavePlace(job)) continue
-    const { name, unit, target } = job
-    const places = unit.requirements.global ? [...registry.machines.keys()] : target === undefined ? [] : [target]
-    const there = places.find((id) => !shown.shows(id, name) && !sharesId(view, id) && hasPlaceFor(registry, unit, id))
+    const { name, unit } = job
+    const there = placesOf(job, registry).find(
+      (id) => !shown.shows(id, name) && !sharesId(view, id) && hasPlaceFor(registry, unit, id),
+    )
     if (there !== undefined) return `${name} is to be on ${there}, and is not there`
   }
   return undefined

@@ -11,7 +11,7 @@ import { eventsAmong } from '../history/kinds.ts'
 import { toldBy } from '../history/told-by.ts'
 import type { View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
-import { tiesOf } from '../rules/ties.ts'
+import { hasAllItNeeds } from '../rules/ties.ts'
 import { type OfUnit, placeByFleetId, placeOf, registeredAt, timelinesOf } from './by-subject.ts'
 import { copiesAt } from './copies.ts'
 import { hasPlaceFor, isPlain, isToHavePlace } from './places.ts'
@@ -176,7 +176,7 @@ const toRunOn = (id: MachineId, job: Job | undefined): Unit | undefined =>
 
 /** All that it needs is to be there. A unit that is unloaded keeps its machine until an engine takes it away. */
 const hasAllOn = (id: MachineId, unit: Unit, jobs: Snapshot['jobs']): boolean =>
-  tiesOf(unit).needs.every((name) => {
-    const { target, targetState = 'inactive' } = jobs.get(name) ?? {}
-    return target === id && targetState !== 'inactive'
+  hasAllItNeeds(unit, (name) => {
+    const { unit: other, target, targetState = 'inactive' } = jobs.get(name) ?? {}
+    return target === id && targetState !== 'inactive' ? other : undefined
   })

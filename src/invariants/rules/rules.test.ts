@@ -25,7 +25,7 @@ import { isOfficeHours } from '../../updates/rollout/office-hours.ts'
 import { isAtOffice, longestOpen, mayRebootWithin } from './hours.ts'
 import { JudgedRegistry } from './registry.ts'
 import { requirementsIn } from './requirements.ts'
-import { onCall, tiesOf } from './ties.ts'
+import { hasAllItNeeds, onCall, tiesOf } from './ties.ts'
 import { areInConflict, hasItsMetadata, isItsMachine } from './units.ts'
 
 const OPTIONS = { seed: 1, numRuns: 2_000 }
@@ -177,6 +177,8 @@ describe('the judge and the reference agree', () => {
           units.set(name, { unit, targetState })
           expect(asSets(tiesOf(unit))).toEqual(asSets(fleets.tiesOf(unit)))
         }
+        const there = (name: string) => units.get(name)?.unit
+        for (const { unit } of units.values()) expect(hasAllItNeeds(unit, there)).toBe(!fleets.lacksUnit(unit, there))
         expect(onCall(units)).toEqual(fleets.onCall(units))
       }),
       OPTIONS,

@@ -50,6 +50,20 @@ function namesItsService(name: UnitName): readonly [string | undefined, string] 
   return [name.endsWith('.timer') ? 'Timer' : name.endsWith('.path') ? 'Path' : undefined, 'Unit']
 }
 
+/** Whether all that it needs is there, and all that those need. @param there undefined: it is not */
+export function hasAllItNeeds(
+  unit: Unit,
+  there: (name: UnitName) => Unit | undefined,
+  seen = new Set<Unit>(),
+): boolean {
+  if (seen.has(unit)) return true
+  seen.add(unit)
+  return tiesOf(unit).needs.every((name) => {
+    const other = there(name)
+    return other !== undefined && hasAllItNeeds(other, there, seen)
+  })
+}
+
 /** Of the units of a machine, those that are only to be loaded, and that systemd may start because of one that is to run. */
 export function onCall(
   units: ReadonlyMap<UnitName, { readonly unit: Unit; readonly targetState: TargetState }>,

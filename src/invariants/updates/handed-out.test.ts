@@ -5,6 +5,8 @@ import { describe, expect, test } from '@jest/globals'
 import { violatedBy } from '../../harness/judge.ts'
 import type { Behaviour } from '../../worlds/world.ts'
 import { GOES_ON } from '../../updates/omaha/codes.ts'
+import { done } from '../../updates/rollout/decision-fixture.ts'
+import { blacklist } from '../../updates/rollout/release.ts'
 import { CATALOGUE_KEY, instanceKey, rolloutKey } from '../../updates/server/keys.ts'
 import { about, breaks, says, Story } from './update-story-fixture.ts'
 
@@ -93,6 +95,18 @@ describe('withdrawn-not-offered', () => {
       'withdrawn-not-offered',
       /^m0 was offered 2\.0\.0 at 00:02\.0, though that had been withdrawn at 00:00\.0\.$/,
     ))
+
+  test('so it is where the release is barred from its channel, for as long as it is', () => {
+    const barred = (story: Story, ...channels: readonly string[]) =>
+      story.offer(done(blacklist(story.catalogue, '2.0.0', channels))).wait(2_000)
+    const overtaken = () => barred(offered().grant('m0', '2.0.0').publish('2.1.0'), 'alpha')
+    breaks(
+      overtaken().checked('m0', 'update', '2.0.0'),
+      'withdrawn-not-offered',
+      /though that was barred from its channel\.$/,
+    )
+    expect(violatedBy(barred(overtaken(), 'beta').checked('m0', 'update', '2.0.0').judged())).toEqual([])
+  })
 
   test('holds for a machine that is offered nothing, and for an answer that was on its way', () => {
     const none = withdrawn().checked('m0', 'no-update')

@@ -1,7 +1,7 @@
-import { type Catalogue, channelOf, CHANNEL_ORDER, isBlacklisted } from '../../updates/rollout/catalogue.ts'
+import { type Catalogue, channelOf, CHANNEL_ORDER } from '../../updates/rollout/catalogue.ts'
 import { held, type Invariant, violated } from '../invariant.ts'
 import { clock } from '../history/clock.ts'
-import { cataloguesOf, newer } from './releases.ts'
+import { cataloguesOf, mayOffer, newer } from './releases.ts'
 
 /**
  * Exception: a release that was ever blacklisted for a channel. That channel fell back to an older one; the next channel may
@@ -20,10 +20,10 @@ export const promotionOrder: Invariant = {
       if (catalogue === undefined) continue
       for (const release of catalogue.packages) {
         for (const channel of CHANNEL_ORDER) {
-          if (isBlacklisted(release, channel)) barred.add(`${channel} ${release.version}`)
+          if (release.blacklistedChannels?.includes(channel)) barred.add(`${channel} ${release.version}`)
         }
       }
-      const wrong = jumped(before, catalogue) ?? outOfOrder(catalogue, barred)
+      const wrong = jumped(before, catalogue) ?? pastFloor(before, catalogue) ?? outOfOrder(catalogue, barred)
       before = catalogue
       if (hasLater(catalogue)) judged++
       if (wrong === undefined || event === undefined) continue
@@ -49,6 +49,23 @@ function jumped(before: Catalogue | undefined, catalogue: Catalogue): string | u
       if (known?.includes(version) || passed?.includes(version)) continue
       return `${version} stands on ${later}, and never stood on ${earlier}`
     }
+  }
+  return undefined
+}
+
+/** A channel hands out only what stood on it, so its machines would jump over a floor that it passes by. */
+function pastFloor(before: Catalogue | undefined, catalogue: Catalogue): string | undefined {
+  for (const [earlier, later] of PAIRS) {
+    const [was, is] = [before && channelOf(before, later), channelOf(catalogue, later)]
+    if (!before || !was || !is?.version || was.stood.includes(is.version)) continue
+    const [from, to] = [was.version, is.version]
+    const floor = before.packages.find((release) => {
+      const { version } = release
+      const isBetween = newer(to, version) && (from === null || newer(version, from))
+      const isDue = channelOf(before, earlier)?.stood.includes(version) === true && !was.stood.includes(version)
+      return release.floor !== undefined && isBetween && isDue && mayOffer(release, later)
+    })
+    if (floor) return `${to} stands on ${later}, which never had the floor ${floor.version}`
   }
   return undefined
 }

@@ -4,7 +4,7 @@
 import { describe, expect, test } from '@jest/globals'
 import { channelOf } from '../../updates/rollout/catalogue.ts'
 import { done } from '../../updates/rollout/decision-fixture.ts'
-import { blacklist } from '../../updates/rollout/release.ts'
+import { blacklist, markFloor } from '../../updates/rollout/release.ts'
 import { violatedBy } from '../../harness/judge.ts'
 import { about, breaks, says, Story } from './update-story-fixture.ts'
 
@@ -62,6 +62,17 @@ describe('promotion-order', () => {
       'promotion-order',
       /2\.0\.0 stands on stable, and never stood on beta/,
     ))
+
+  test('is violated by a promotion past a floor, and not by a floor that is marked afterwards', () => {
+    const floored = (story: Story) => story.offer(done(markFloor(story.catalogue, '2.0.0', 'a new format')))
+    const two = () => offered().publish('2.1.0')
+    breaks(
+      edited(floored(two()), 'beta', '2.1.0'),
+      'promotion-order',
+      /2\.1\.0 stands on beta, which never had the floor 2\.0\.0\.$/,
+    )
+    expect(violatedBy(floored(two().promote('2.1.0', 'beta')).judged())).toEqual([])
+  })
 
   test('is violated by a channel that points behind the next one', () => {
     const story = offered().publish('2.1.0').promote('2.0.0', 'beta').promote('2.1.0', 'beta')

@@ -1,8 +1,12 @@
 import type { EventOf, MachineId } from '../../history/event.ts'
 import { GOES_ON } from '../../updates/omaha/codes.ts'
-import { each, type Invariant } from '../invariant.ts'
+import { type Catalogue, groupOf, packageOf } from '../../updates/rollout/catalogue.ts'
+import { both, each, type Invariant } from '../invariant.ts'
 import { eventsOf } from '../history/kinds.ts'
 import { clock } from '../history/clock.ts'
+import { heardBy } from '../history/clock-slack.ts'
+import { countWhere } from '../history/timeline.ts'
+import type { Violation } from '../verdict.ts'
 import { cataloguesOf } from './releases.ts'
 import { stoodStill } from '../history/stood-still.ts'
 import type { View } from '../history/view.ts'
@@ -30,17 +34,33 @@ export const withdrawnNotOffered: Invariant = {
     'A release that was withdrawn is offered to nobody any more, not even to a machine that was offered it before.',
   nature: 'safety',
   cases: 'check',
-  judge: (view) =>
-    each(answersAfter(view), ({ checked, withdrawn }) => {
-      const { machine, result, version, at, id } = checked
-      if (result !== 'update' || version !== withdrawn.version) return undefined
-      return {
-        says: `${machine} was offered ${version} at ${clock(at)}, though that had been withdrawn at ${clock(withdrawn.at)}.`,
-        at,
-        events: [withdrawn.id, id],
-      }
-    }),
+  judge: (view) => both(each(answersAfter(view), offeredAllTheSame), () => each(barredOffers(view), (offer) => offer)),
 }
+
+function offeredAllTheSame({ checked, withdrawn }: Answer): Violation | undefined {
+  const { machine, result, version, at, id } = checked
+  if (result !== 'update' || version !== withdrawn.version) return undefined
+  const says = `${machine} was offered ${version} at ${clock(at)}, though that had been withdrawn at ${clock(withdrawn.at)}.`
+  return { says, at, events: [withdrawn.id, id] }
+}
+
+/** A blacklist withdraws a release from some channels, and may be taken back. */
+function* barredOffers(view: View): Generator<Violation> {
+  const versions = cataloguesOf(view)
+  if (!versions.some(({ catalogue }) => catalogue?.packages.some((each) => each.blacklistedChannels))) return
+  const upTo = (at: number): number => countWhere(versions, ({ event }) => (event?.at ?? -Infinity) <= at)
+  for (const { machine, track, result, version = '', at, id } of eventsOf(view, 'update.checked')) {
+    const decidedFrom = at - view.tuning.callTimeoutMs
+    if (result !== 'update' || stoodStill(view, machine, decidedFrom, at)) continue
+    const known = versions.slice(upTo(decidedFrom) - 1, upTo(heardBy(view, at)))
+    if (!known.every(({ catalogue }) => catalogue && isBarred(catalogue, track, version))) continue
+    const says = `${machine} was offered ${version} at ${clock(at)}, though that was barred from its channel.`
+    yield { says, at, events: [...(known[0]?.event ? [known[0].event.id] : []), id] }
+  }
+}
+
+const isBarred = (catalogue: Catalogue, track: string, version: string): boolean =>
+  packageOf(catalogue, version)?.blacklistedChannels?.includes(groupOf(catalogue, track)?.channel ?? '') === true
 
 /** What machines were answered after a release had been withdrawn that they had been offered, or are offered now. */
 function* answersAfter(view: View): Generator<Answer> {
