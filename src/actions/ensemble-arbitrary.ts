@@ -12,10 +12,8 @@ export const METADATA_KEYS = ['zone', 'rack'] as const
 
 type Lines = fc.Arbitrary<readonly string[]>
 
-const NO_LINES: Lines = fc.constant([])
-
 const sometimes = (oneIn: number, lines: Lines): Lines =>
-  fc.oneof({ weight: oneIn - 1, arbitrary: NO_LINES }, { weight: 1, arbitrary: lines })
+  fc.oneof({ weight: oneIn - 1, arbitrary: fc.constant([]) }, { weight: 1, arbitrary: lines })
 
 const all = (...parts: readonly Lines[]): Lines => fc.tuple(...parts).map((lines) => lines.flat())
 
@@ -30,74 +28,78 @@ const METADATA = option(
   METADATA_KEYS.flatMap((key) => [`${key}=a`, `${key}=b`]),
 )
 
+const peers = (others: readonly string[]): Lines => option('MachineOf', others)
+const rivals = (others: readonly string[]): Lines => option('Conflicts', [...others, '*t.service', '?e*'])
+
+/** The lines of a unit's [X-Fleet], by the names of the other units and the ids of the machines. */
+type Role = (others: readonly string[], machines: readonly string[]) => Lines
+
 /** Only what fleet takes together. */
-function forFleet(others: readonly string[], machines: readonly string[]): Lines {
-  const [peers, rivals] = [option('MachineOf', others), option('Conflicts', [...others, '*t.service', '?e*'])]
-  return fc.oneof(
-    { weight: 2, arbitrary: sometimes(2, METADATA) },
-    { weight: 3, arbitrary: all(peers, sometimes(4, METADATA), sometimes(4, rivals)) },
-    { weight: 2, arbitrary: all(rivals, sometimes(3, METADATA)) },
-    {
-      weight: 2,
-      arbitrary: all(option('Replaces', [...others, '*t.service']), sometimes(3, METADATA), sometimes(4, peers)),
-    },
-    { weight: 2, arbitrary: all(fc.constant(['Global=true']), sometimes(2, METADATA), sometimes(3, rivals)) },
-    {
-      weight: 1,
-      arbitrary: all(
-        fc.constantFrom(...machines).map((id) => [`MachineID=${id}`]),
-        sometimes(3, METADATA),
-      ),
-    },
-  )
-}
+const ROLES: readonly Role[] = [
+  (others) => all(peers(others), sometimes(4, rivals(others))),
+  rivals,
+  (others) => all(option('Replaces', [...others, '*t.service']), sometimes(4, peers(others))),
+  (others) => all(fc.constant(['Global=true']), sometimes(3, rivals(others))),
+  (_, machines) => fc.constantFrom(...machines).map((id) => [`MachineID=${id}`]),
+]
 
 const RELATIONS = ['Requires', 'Wants', 'BindsTo', 'PartOf', 'OnFailure'] as const
 
 const forSystemd = (others: readonly string[]): Lines =>
-  sometimes(
-    4,
-    fc
-      .tuple(fc.constantFrom(...RELATIONS), fc.constantFrom(...others), fc.boolean())
-      .map(([how, other, waits]) => [`${how}=${other}`, ...(waits ? [`After=${other}`] : [])]),
-  )
+  fc
+    .tuple(fc.constantFrom(...RELATIONS), fc.constantFrom(...others), fc.boolean())
+    .map(([how, other, waits]) => [`${how}=${other}`, ...(waits ? [`After=${other}`] : [])])
 
 /** Flags of machine/app.ts. */
 const FLAGS = fc.constantFrom('', '', '', '', '', ' --stop-ms 300', ' --ignore-term', ' --exit 1 --after-ms 300')
 
+/** What the units of one ensemble have in common. With few roles among them, chains and circles of one kind come about. */
+interface Style {
+  readonly roles: readonly Role[]
+  /** So many of them have a line for systemd about another one, and so many ask for metadata: one in … */
+  readonly tiedOneIn: number
+  readonly choosyOneIn: number
+  /** Lines for fleet that all have. Left to itself fleet spreads units, and they never meet. */
+  readonly alike: readonly string[]
+}
+
+const STYLES: fc.Arbitrary<Style> = fc.record({
+  roles: fc.shuffledSubarray([...ROLES], { minLength: 1, maxLength: 3 }),
+  tiedOneIn: fc.constantFrom(1, 4, 12),
+  choosyOneIn: fc.constantFrom(2, 6, 12),
+  alike: sometimes(2, fc.constantFrom(['MachineMetadata=zone=a'], ['MachineMetadata=zone=b'])),
+})
+
 const section = (name: string, lines: readonly string[]): readonly string[] =>
   lines.length === 0 ? [] : [`[${name}]\n${lines.join('\n')}\n`]
 
-/** @param alike lines for fleet that all have */
-function unitAmong(
-  name: string,
-  others: readonly string[],
-  machines: readonly string[],
-  alike: readonly string[],
-): fc.Arbitrary<DrawnUnit> {
-  return fc.tuple(forSystemd(others), FLAGS, forFleet(others, machines)).map(([unit, flags, fleet]) => ({
-    name,
-    text: [
-      ...section('Unit', unit),
-      ...section('Service', [`ExecStart=/usr/bin/app${flags}`]),
-      ...section('X-Fleet', [...new Set([...fleet, ...alike])]),
-    ].join('\n'),
-  }))
+function textAmong(others: readonly string[], machines: readonly string[], style: Style): fc.Arbitrary<string> {
+  const roles = style.roles.map((role) => ({ weight: 2, arbitrary: role(others, machines) }))
+  const forFleet = all(fc.oneof(fc.constant([]), ...roles), sometimes(style.choosyOneIn, METADATA))
+  return fc
+    .tuple(sometimes(style.tiedOneIn, forSystemd(others)), FLAGS, forFleet)
+    .map(([unit, flags, fleet]) =>
+      [
+        ...section('Unit', unit),
+        ...section('Service', [`ExecStart=/usr/bin/app${flags}`]),
+        ...section('X-Fleet', [...new Set([...fleet, ...style.alike])]),
+      ].join('\n'),
+    )
 }
 
 /**
- * Two to five units, which name none but each other. Every second time all are to be in one zone: left to itself, fleet spreads them,
- * and they never meet.
+ * Two to five units, which name none but each other.
  * @param machines the ids of those that run units
  */
 export function ensemble(machines: readonly string[]): fc.Arbitrary<readonly DrawnUnit[]> {
-  const cast = fc.shuffledSubarray([...ENSEMBLE_NAMES], { minLength: 2 })
-  const zone = sometimes(2, fc.constantFrom(['MachineMetadata=zone=a'], ['MachineMetadata=zone=b']))
+  const cast = fc.tuple(fc.shuffledSubarray([...ENSEMBLE_NAMES], { minLength: 2 }), STYLES)
   return fc.noBias(
-    fc
-      .tuple(cast, zone)
-      .chain(([names, alike]) =>
-        fc.tuple(...names.map((name, index) => unitAmong(name, names.toSpliced(index, 1), machines, alike))),
+    cast.chain(([names, style]) =>
+      fc.tuple(
+        ...names.map((name, index) =>
+          textAmong(names.toSpliced(index, 1), machines, style).map((text) => ({ name, text })),
+        ),
       ),
+    ),
   )
 }

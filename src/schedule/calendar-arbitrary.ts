@@ -19,6 +19,8 @@ const MIDNIGHTS: readonly Moment[] = [
   { at: '2026-01-05T00:00:00Z', start: '0:00', openS: 0 }, // a Monday, when offices open in Tokyo
   { at: '2026-01-05T00:00:00Z', start: '23:59', openS: 60 },
   { at: '2026-01-06T00:00:00Z', start: '0:00', openS: 0 }, // a Tuesday, when they close in Phoenix
+  { at: '2026-01-10T00:00:00Z', start: '0:00', openS: 0 }, // a Saturday, when they stay shut
+  { at: '2026-01-11T00:00:00Z', start: '23:59', openS: 60 }, // and the end of the week
 ]
 
 const CLOCK_CHANGES: readonly Moment[] = [
@@ -115,7 +117,14 @@ const OTHERS: readonly ((moment: Moment, opens: WindowSpec, lastsS: number) => O
     const window = { start: timeAt(startOf(at) - HOUR_MS, 'UTC'), length: '3h' }
     return { turns: zone === undefined ? [{ window, blackout: [dateAt(startOf(at), 'UTC').date] }] : [] }
   },
+  // at one and the same time, in the words of each machine's own zone
+  ({ at, openS }, { length }) => ({
+    turns: ZONES.map((zone) => ({ window: { start: timeAt(startOf(at) - openS * 1000, zone), length, zone } })),
+  }),
 ]
+
+/** Ahead and behind, by whole hours and not. Their clocks do not change. */
+const ZONES = ['Asia/Kathmandu', 'Pacific/Honolulu', 'Pacific/Kiritimati']
 
 /** A length as people write it: `1h5s`. */
 function asTyped(seconds: number): string {

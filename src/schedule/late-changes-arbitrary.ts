@@ -184,7 +184,10 @@ function restartedMeanwhile({ topology, tuning, steps }: Schedule, chance: numbe
 /** So many members are a majority without one of them. */
 const LOSING_ONE = 3
 
-/** While a machine reboots under the lock of its group it is taken over into another one, where nobody reboots for now, nor by hand. */
+/**
+ * While a machine reboots under the lock of its group it is taken over into another one, where nobody reboots for now, nor by hand.
+ * Every second time it hears nothing when it first looks for its old slot.
+ */
 function regrouped({ topology, tuning }: Schedule, chance: number): readonly Step[] {
   const rebootable = reboots(topology)
   const able = topology.machines.filter(
@@ -195,12 +198,17 @@ function regrouped({ topology, tuning }: Schedule, chance: number): readonly Ste
   if (machine === undefined || membersOf(topology).length === 0) return []
   const plusMs = below(tuning.goodAfterMs, chance, 10)
   const text = `LOCKSMITHD_GROUP=${CLOSED}\nREBOOT_STRATEGY=off\n`
+  const unheard: Step = {
+    when: { on: 'boot.good', machine, plusMs: 0 },
+    ...{ do: 'lose-answer', machine, calls: 'reads', applied: false, forMs: 2 * tuning.callTimeoutMs },
+  }
   // also by hand it would reboot beside its old group; said twice, since the store may be away at first
   const closed = { do: 'set-max', group: CLOSED, max: 0 } as const
   return [
     { when: { at: 0 }, ...closed },
     { when: { at: 0 }, do: 'ask-reboot', machine },
     { when: { on: 'boot.started', machine, plusMs }, do: 'configure', machine, text },
+    ...(below(2, chance, 24) === 0 ? [] : [unheard]),
     { when: { on: 'boot.good', machine, plusMs: tuning.callTimeoutMs }, ...closed },
     { when: { on: 'boot.good', machine, plusMs: 5 * tuning.callTimeoutMs }, do: 'operator-reboot', machine },
   ]

@@ -4,7 +4,7 @@ import type { Unit } from '../../fleet/unit.ts'
 import type { View } from '../history/view.ts'
 import { tiesOf } from '../rules/ties.ts'
 import { timelinesOf } from './by-subject.ts'
-import { unitOf } from './registry-history.ts'
+import { everyUnitOf, unitOf } from './registry-history.ts'
 import type { Stop } from './stops.ts'
 
 const statesOn = timelinesOf('unit.state', ({ machine }) => machine)
@@ -18,14 +18,25 @@ export function isStoppedForAnother(view: View, { unit: name, machine, hash, at 
   if (unit === undefined) return false
   const lagMs = view.tuning.callTimeoutMs
   const near = statesOn(view, machine).between(at - lagMs, at + lagMs + (view.tuning.fleet?.stopTimeoutMs ?? 0))
+  const followed = followedBy(view, unit)
   for (const other of near) {
     if (other.unit === name) continue
     const isRunning = other.active === 'active'
     const isUp = isRunning || other.active === 'activating'
     if (isUp && shutsOut(unit, unitOf(view, other.unit, other.hash))) return true
-    if (!isRunning && tiesOf(unit).follows.includes(other.unit)) return true // as it restarts, what follows it does too
+    if (!isRunning && followed.has(other.unit)) return true // as it restarts, what follows it does too
   }
   return false
+}
+
+/** Also in turn: a stop is handed on by units that do not run. */
+function followedBy(view: View, unit: Unit): ReadonlySet<string> {
+  const followed = new Set(tiesOf(unit).follows)
+  const all = followed.size === 0 ? [] : everyUnitOf(view)
+  for (const name of followed) {
+    for (const next of all.flatMap((file) => (file.name === name ? tiesOf(file).follows : []))) followed.add(next)
+  }
+  return followed
 }
 
 /** `Conflicts=` in the section for systemd, of either. */

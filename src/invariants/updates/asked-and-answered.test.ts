@@ -4,7 +4,7 @@
 import { describe, expect, test } from '@jest/globals'
 import type { Event } from '../../history/event.ts'
 import { APP_STATUS } from '../../updates/omaha/codes.ts'
-import { breaks, Story } from './update-story-fixture.ts'
+import { about, breaks, says, Story } from './update-story-fixture.ts'
 import { violatedBy } from '../../harness/judge.ts'
 
 const offered = () => new Story().publish('2.0.0')
@@ -174,6 +174,21 @@ describe('failed-rollout-stopped', () => {
       'failed-rollout-stopped',
       /^m0 was the first of alpha to try 2\.0\.0, and failed at .*; the policy stops the rollout for that, and it went on\.$/,
     ))
+
+  test('in safe mode it is violated by a group that goes on when too many have run out of time', () => {
+    const denied = (story: Story): Story => {
+      const why = 'error-maxTimedOutUpdatesLimitReached'
+      story.tell('m1', { kind: 'update.checked', machine: 'm1', track: 'alpha', result: 'denied', why })
+      return later(story)
+    }
+    const safe = () => offered().policy({ safeMode: true }).grant('m0', '2.0.0')
+    expect(says(denied(safe()).judged(), 'failed-rollout-stopped')).toMatch(
+      /^m1 was told at .* and it was not stopped\.$/,
+    )
+    expect(about(denied(safe().policy({ updatesEnabled: false })).judged(), 'failed-rollout-stopped').kind).toBe(
+      'holds',
+    )
+  })
 
   test('says nothing of a machine that was not the first', () =>
     expect(violatedBy(later(tried().complete('m0', '1.0.0').grant('m1', '2.0.0').failed('m1')).judged())).toEqual([]))

@@ -1,10 +1,14 @@
+import type { EventOf } from '../../history/event.ts'
 import { groupOf } from '../../updates/rollout/catalogue.ts'
 import type { Instance } from '../../updates/rollout/instance.ts'
 import { clock } from '../history/clock.ts'
+import { heardBy } from '../history/clock-slack.ts'
+import { eventsOf } from '../history/kinds.ts'
 import type { View } from '../history/view.ts'
-import { each, type Invariant } from '../invariant.ts'
+import { both, each, type Invariant } from '../invariant.ts'
+import type { Violation } from '../verdict.ts'
 import { type InstanceVersion, instancesOf } from './instances.ts'
-import { catalogueAt, cataloguesOf } from './releases.ts'
+import { catalogueAt, cataloguesOf, type CatalogueVersion } from './releases.ts'
 import { isFailure, othersTried } from './tries.ts'
 
 interface Failure {
@@ -22,15 +26,36 @@ export const failedRolloutStopped: Invariant = {
   nature: 'safety',
   cases: 'first failure',
   judge: (view) =>
-    each(firstFailures(view), ({ known, instance: { machine, track, lastUpdateVersion } }) => {
-      const { event } = known
-      if (isStopped(view, track, known)) return undefined
-      return {
-        says: `${machine} was the first of ${track} to try ${lastUpdateVersion}, and failed at ${clock(event.at)}; the policy stops the rollout for that, and it went on.`,
-        at: event.at,
-        events: [event.id],
-      }
-    }),
+    both(
+      each(firstFailures(view), (failure) => wentOn(view, failure)),
+      () => each(deniedForTime(view), (denial) => neverStopped(view, denial)),
+    ),
+}
+
+function wentOn(
+  view: View,
+  { known, instance: { machine, track, lastUpdateVersion } }: Failure,
+): Violation | undefined {
+  const { at, id } = known.event
+  if (isStopped(view, track, known)) return undefined
+  const says = `${machine} was the first of ${track} to try ${lastUpdateVersion}, and failed at ${clock(at)}; the policy stops the rollout for that, and it went on.`
+  return { says, at, events: [id] }
+}
+
+/** Of a server that keeps its catalogue elsewhere nobody knows whether it has stopped. */
+const deniedForTime = (view: View): readonly EventOf<'update.checked'>[] =>
+  eventsOf(view, 'updates.told').length > 0
+    ? []
+    : eventsOf(view, 'update.checked').filter(({ why }) => why === 'error-maxTimedOutUpdatesLimitReached')
+
+/** Otherwise the rollout goes on by itself once a late machine reports, and no operator has looked at it. */
+function neverStopped(view: View, { machine, track, at, id }: EventOf<'update.checked'>): Violation | undefined {
+  const until = heardBy(view, at)
+  const isOff = ({ catalogue, event }: CatalogueVersion): boolean =>
+    (event?.at ?? 0) <= until && (catalogue === undefined || groupOf(catalogue, track)?.policy.updatesEnabled === false)
+  if (view.endedAt < until || cataloguesOf(view).some(isOff)) return undefined
+  const says = `${machine} was told at ${clock(at)} that too many machines of ${track} had run out of time; safe mode stops the rollout for that, and it was not stopped.`
+  return { says, at, events: [id] }
 }
 
 /** With the failure, or within a call's time after it. */
