@@ -7,7 +7,7 @@
 //   npm run mutants -- --again            those that survived the last time
 //   npm run mutants -- --from mine.json   those that are written there
 import { spawn } from 'node:child_process'
-import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { availableParallelism, tmpdir } from 'node:os'
 import { join, relative, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
@@ -38,7 +38,8 @@ const seed = Number(values.seed)
 const LEFT_OUT =
   /\.test\.|fixture|sample-|fleet\/(?:ctl|api|manager)\/|locksmith\/ctl|openapi|template|remark|conf\/(?:check|misread|written)/
 
-type Fate = 'found' | 'survived' | 'stillborn'
+/** `moot`: the schedule that was found breaks a promise without the mistake too, and says nothing of it. */
+type Fate = 'found' | 'survived' | 'stillborn' | 'moot'
 
 export interface Tried extends Mutant {
   readonly fate: Fate
@@ -84,7 +85,14 @@ async function hunted(mutant: Mutant, out: string): Promise<Tried> {
   if (code === 0 || code === 4) return { ...mutant, fate: 'survived', difference: await compared(mutant) }
   if (code !== 1) return { ...mutant, fate: 'stillborn' }
   const result = JSON.parse(said) as { hunt: { violated: string[] }; origin?: { run: number } }
-  return { ...mutant, fate: 'found', invariant: result.hunt.violated[0], run: result.origin?.run }
+  const drawn = [join(out, 'drawn.json'), join(out, 'schedule.json')].find(existsSync) ?? ''
+  const without = await started(undefined, 'src/cli/main.ts', ['run', drawn, '--out', `${out}-without`])
+  return {
+    ...mutant,
+    fate: without.code === 1 ? 'moot' : 'found',
+    invariant: result.hunt.violated[0],
+    run: result.origin?.run,
+  }
 }
 
 /** So many schedules are played with and without a mistake that no promise spoke of. */
@@ -175,6 +183,7 @@ async function work(): Promise<void> {
       found: `found by ${ended.invariant} in schedule ${ended.run}`,
       survived: reasonOf(ended),
       stillborn: 'stillborn',
+      moot: `not judged: schedule ${ended.run} breaks ${ended.invariant} without it too`,
     }[ended.fate]
     console.log(`${String(index + 1).padStart(3)}  ${where}  ${mutant.mistake}: ${what}`)
   }
@@ -183,6 +192,6 @@ await Promise.all(Array.from({ length: Number(values.cores) }, work))
 rmSync(folder, { recursive: true, force: true })
 const of = (fate: Fate): number => tried.filter((each) => each.fate === fate).length
 console.log(
-  `${of('found')} found, ${of('survived')} survived, ${of('stillborn')} never began; reports/mutants.json has them`,
+  `${of('found')} found, ${of('survived')} survived, ${of('stillborn')} never began, ${of('moot')} not judged; reports/mutants.json has them`,
 )
 if (stopped.signal.aborted) process.exitCode = 130

@@ -1,10 +1,11 @@
 // What systemd does to a unit for the sake of another one: stopping a database stops the app that requires it.
 
 import type { Unit } from '../../fleet/unit.ts'
+import { heardBy } from '../history/clock-slack.ts'
 import type { View } from '../history/view.ts'
 import { tiesOf } from '../rules/ties.ts'
 import { timelinesOf } from './by-subject.ts'
-import { everyUnitOf, unitOf } from './registry-history.ts'
+import { everyUnitOf, heardSince, unitOf, versionsDuring } from './registry-history.ts'
 import type { Stop } from './stops.ts'
 
 const statesOn = timelinesOf('unit.state', ({ machine }) => machine)
@@ -26,7 +27,15 @@ export function isStoppedForAnother(view: View, { unit: name, machine, hash, at 
     if (isUp && shutsOut(unit, unitOf(view, other.unit, other.hash))) return true
     if (!isRunning && followed.has(other.unit)) return true // as it restarts, what follows it does too
   }
-  return false
+  return followed.size > 0 && wasCalledOff(view, followed, at)
+}
+
+/** A unit that had ended shows nothing when it is stopped, and hands the stop on all the same. */
+function wasCalledOff(view: View, names: ReadonlySet<string>, at: number): boolean {
+  const from = heardSince(view, at - (view.tuning.fleet?.stopTimeoutMs ?? 0))
+  return versionsDuring(view, from, heardBy(view, at)).some(
+    (version) => version.at >= from && version.jobs.some(({ name, part }) => part !== 'job-state' && names.has(name)),
+  )
 }
 
 /** Also in turn: a stop is handed on by units that do not run. */
