@@ -16,7 +16,7 @@ function fateOf({ fate, invariant, run, difference }: Tried): string {
 /** @throws when none were drawn yet */
 export function drawnMutants(): string {
   const all = JSON.parse(readFileSync(join(root, 'reports', 'mutants.json'), 'utf8')) as readonly Tried[]
-  const tried = all.filter(({ fate }) => fate !== 'stillborn')
+  const tried = all.filter(({ fate }) => fate === 'found' || fate === 'survived')
   const found = tried.filter(({ fate }) => fate === 'found')
   const changeless = tried.filter(({ difference }) => difference?.changed === 0)
   const rows = tried.map((each) => {

@@ -42,7 +42,7 @@ export function changedWhileHeldUp(
 }
 
 /** What an operator asks for, and what a moment later. */
-const SECOND_THOUGHTS = [
+const TAKEN_BACK = [
   ['start-unit', 'destroy-unit'],
   ['start-unit', 'unload-unit'],
   ['unload-unit', 'start-unit'],
@@ -61,7 +61,7 @@ export function takenBackAtOnce(
 ): readonly Step[] {
   const below = numbersFrom(chance)
   const made = steps.find((step): step is Start => step.do === 'start-unit')
-  const [first, second] = SECOND_THOUGHTS[below(SECOND_THOUGHTS.length)] ?? []
+  const [first, second] = TAKEN_BACK[below(TAKEN_BACK.length)] ?? []
   if (!made || !('at' in made.when) || !first || !second || membersOf(topology).length === 0) return []
   const { machine, unit } = made
   const at = made.when.at + (first === 'start-unit' ? 0 : callTimeoutMs + below(2 * callTimeoutMs))

@@ -52,13 +52,12 @@ function missing(view: View, registry: Snapshot): string | undefined {
 
 /** Where nothing has to move with a unit, it leaves a machine once another one comes there that replaces it. */
 function replaced({ jobs }: Snapshot): string | undefined {
-  const scheduled = [...jobs.values()]
-    .filter(isToHavePlace)
-    .filter(({ unit, target }) => target !== undefined && !unit.requirements.global)
-  if (scheduled.some(({ unit }) => unit.requirements.peers.length > 0)) return undefined
+  const wanted = [...jobs.values()].filter(isToHavePlace)
+  const followed = new Set(wanted.flatMap(({ unit }) => unit.requirements.peers))
+  const scheduled = wanted.filter(({ unit, target }) => target !== undefined && !unit.requirements.global)
   const replacers = scheduled.filter(({ unit }) => unit.requirements.replaces.length > 0)
   for (const { name, unit, target } of scheduled) {
-    if (unit.requirements.replaces.length > 0) continue
+    if (unit.requirements.replaces.length > 0 || followed.has(name)) continue
     const by = replacers.find((other) => other.target === target && isReplacedBy(unit, other.unit))
     if (by !== undefined) return `${name} is on ${target}, where ${by.name} replaces it`
   }
