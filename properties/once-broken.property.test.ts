@@ -20,6 +20,8 @@ const NAME = 'my-app@1.service'
 const PLAIN = '[Service]\nExecStart=/usr/bin/app\n'
 const WITH_B = `[Unit]\nRequires=b.service\nAfter=b.service\n\n${PLAIN}\n[X-Fleet]\nMachineOf=b.service\n`
 
+const FAILS_TO_STOP = `[Unit]\nOnFailure=b.service\n\n${PLAIN.trimEnd()} --ignore-term\n\n[X-Fleet]\nMachineOf=b.service\n`
+
 /** Its machine has to fetch the image first. */
 const PULLED = `[Service]
 ExecStart=/usr/bin/docker run --rm --name web-%i -p 80:8080 example/web
@@ -121,6 +123,15 @@ const found: Readonly<Record<string, Found>> = {
         file: `${PLAIN}\n[X-Fleet]\nGlobal=true\nConflicts=a.service\n`,
       },
       { when: { at: 2_000 }, do: 'ask-reboot', machine: 'm1' },
+    ],
+  },
+  'a unit that was killed for a reboot had its OnFailure= started, whose claim was given back by then': {
+    topology: cluster({ both: 3 }),
+    seeds: 50,
+    steps: [
+      { when: { at: 0 }, do: 'load-unit', machine: 'm1', unit: 'b.service', file: PLAIN },
+      { when: { at: 0 }, do: 'start-unit', machine: 'm1', unit: 'a.service', file: FAILS_TO_STOP },
+      { when: { at: 2_000 }, do: 'ask-reboot', machine: 'm0' },
     ],
   },
   'a machine that comes last waited for one that had the release, and could not say so any more': {
@@ -232,4 +243,23 @@ test('a machine that comes back to the channel whose update it left is given tha
       : [],
   )
   expect(answers.filter((answer) => answer !== undefined).slice(0, 2)).toEqual(['1.1.0', '1.1.0'])
+})
+
+test('the claim of an OnFailure= is kept while the unit that names it stops', () => {
+  const { recording } = runTrialNow(
+    simWorld,
+    {
+      ...{ seatrial: 'schedule', version: 1, seed: 0, tuning: fleetTimes(QUICK) },
+      topology: { machines: cluster({ both: 3 }).machines.map(withFleet) },
+      steps: [
+        { when: { at: 0 }, do: 'load-unit', machine: 'm1', unit: 'b.service', file: PLAIN },
+        { when: { at: 0 }, do: 'start-unit', machine: 'm1', unit: 'a.service', file: FAILS_TO_STOP },
+        { when: { at: 2_000 }, do: 'stop-unit', machine: 'm1', unit: 'a.service' },
+      ],
+    },
+    reference,
+  )
+  const ofB = recording.events.flatMap((event) => ('unit' in event && event.unit === 'b.service' ? [event.kind] : []))
+  const told = ofB.filter((kind) => ['unit.claimed', 'unit.up', 'unit.down', 'unit.unclaimed'].includes(kind))
+  expect(told).toEqual(['unit.claimed', 'unit.up', 'unit.down', 'unit.unclaimed'])
 })

@@ -6,6 +6,7 @@ import { reference } from '../machine/reference.ts'
 import type { MachineSpec } from '../machine/topology.ts'
 import { QUICK, type Tuning } from '../machine/tuning.ts'
 import { cluster } from '../schedule/arbitrary.ts'
+import { fleetTimes } from '../schedule/fleet-arbitrary.ts'
 import type { Step } from '../schedule/schedule.ts'
 import { simWorld } from '../worlds/sim/sim-world.ts'
 import { judge, onlyWaits, violatedBy } from '../harness/judge.ts'
@@ -129,4 +130,26 @@ test('a grant after the next boot is not that of the reboot before it', () => {
     reference,
   )
   expect(violatedBy(judgement)).toEqual([])
+})
+
+test('a clone waits for its id, and the run says whose that is', () => {
+  const [first, ...others] = cluster({ both: 3 }).machines.map((machine) => ({ ...machine, fleet: { metadata: {} } }))
+  const clone = {
+    ...first!,
+    id: 'm3',
+    roles: ['worker'] as const,
+    spare: true as const,
+    fleet: { metadata: {}, id: 'm0' },
+  }
+  const steps = [{ when: { at: 0 }, do: 'add-machine', machine: 'm3' }] as const
+  const setting = { topology: { machines: [first!, ...others, clone] }, tuning: fleetTimes(QUICK) }
+  const { judgement } = runTrialNow(
+    simWorld,
+    { seatrial: 'schedule', version: 1, seed: 1, ...setting, steps },
+    reference,
+  )
+  expect(judgement.waits).toEqual([
+    { machines: ['m3'], says: 'm3 waits for its id in fleet, which m0 has too', forGood: false },
+  ])
+  expect(judgement.verdict).toBe('undecided')
 })

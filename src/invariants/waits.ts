@@ -11,6 +11,7 @@ import { eventsAmong } from './history/kinds.ts'
 import { memoised } from './history/memo.ts'
 import { clock } from './history/clock.ts'
 import { hasQuorum } from './history/quorum.ts'
+import { toldBy } from './history/told-by.ts'
 import { traceOf } from './history/traces.ts'
 import type { Wait } from './verdict.ts'
 import type { View } from './history/view.ts'
@@ -68,7 +69,17 @@ function toComeUp(view: View, spec: MachineSpec): Reason {
   const since = last === undefined ? 'since the run began' : `after its last good boot at ${clock(last.at)}`
   if (needsLostStore(view, spec))
     return { what: 'for a majority of the store, whose other members are gone', forGood: true }
+  const twin = twinOf(view, id)
+  if (twin !== undefined) return { what: `for its id in fleet, which ${twin} has too`, forGood: false }
   return { what: `to come up, ${since}`, forGood: false }
+}
+
+/** The machine that had its id when it last tried to join, and is well. */
+function twinOf(view: View, machine: MachineId): MachineId | undefined {
+  const last = eventsAmong(view, 'fleet.started', 'fleet.joined', 'fleet.duplicate').findLast(
+    (event) => toldBy(event) === machine,
+  )
+  return last?.kind === 'fleet.duplicate' && bootedWell(view, last.other) !== undefined ? last.other : undefined
 }
 
 function forItsWindow(view: View, spec: MachineSpec): Reason | undefined {

@@ -7,7 +7,7 @@ import { claimsOf } from '../placement/claims-of.ts'
 import type { Snapshot } from '../snapshot.ts'
 import type { UnitName } from '../unit.ts'
 import { type Claimant, claim, unclaim } from './claims.ts'
-import { isAtRest } from './current.ts'
+import { calledAtLast, isAtRest } from './current.ts'
 import { taskFailed } from './failed.ts'
 import { isLoaded } from './files.ts'
 import type { AgentMemory, Claim } from './memory.ts'
@@ -74,12 +74,15 @@ export function* giveBackClaims(
   const { machine } = parts.config
   const names = new Set([...claimsOf(snapshot, machine), ...memory.claims.keys(), ...memory.releasing.keys()])
   const units = new Map(parts.manager.units().map((unit) => [unit.name, unit]))
+  const mayStay = (name: UnitName): boolean =>
+    wanted.units.get(name)?.targetState === 'launched' || called.has(name) || wanted.unknown.includes(name)
+  const awaited = calledAtLast(units, ({ name, state }) => state.active === 'deactivating' || !mayStay(name))
   for (const name of [...names].sort()) {
     if (memory.busy.has(name) || wanted.unknown.includes(name)) continue
     const here = units.get(name)
     const held = memory.claims.get(name) ?? memory.releasing.get(name)
     if (!memory.releasing.has(name)) {
-      if (here && !isAtRest(here)) continue
+      if (awaited.has(name) || (here && !isAtRest(here))) continue
       const target = wanted.units.get(name)
       const mayRun = target?.targetState === 'launched' || (target !== undefined && called.has(name))
       const stays = mayRun && isLoaded(memory, here, target.unit.hash)

@@ -6,6 +6,7 @@
 // finds ended is started once more, as in fleet: it cannot tell whether a start ever was under way.
 
 import type { ManagedUnit } from '../manager/manager.ts'
+import { startedBy } from '../placement/ties.ts'
 import type { UnitName } from '../unit.ts'
 
 export interface Current {
@@ -32,3 +33,15 @@ export const isAtRest = (unit: ManagedUnit): boolean =>
 
 /** A process of it may be alive, or will be started without another order. */
 export const mayRun = (unit: ManagedUnit): boolean => unit.alive || unit.state.active === 'activating'
+
+/**
+ * What systemd may yet start because of units that are on their way out: one that has to be killed has failed, and its `OnFailure=` is
+ * started. Their claims are kept until then.
+ */
+export function calledAtLast(
+  units: ReadonlyMap<UnitName, ManagedUnit>,
+  isLeaving: (unit: ManagedUnit) => boolean,
+): ReadonlySet<UnitName> {
+  const leaving = [...units.values()].filter((unit) => !isAtRest(unit) && isLeaving(unit))
+  return new Set(leaving.flatMap((unit) => [...startedBy(unit, (name) => units.get(name))]))
+}

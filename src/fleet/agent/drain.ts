@@ -1,11 +1,14 @@
 // Leaving on purpose, before a reboot or a shutdown: every unit is stopped, and others may run it as soon as it has
 // stopped, not only when this machine's lease has run out. The agent must not run any more.
 
-import { firstOf, now, type Program, receive } from '../../runtime/operation.ts'
+import { firstOf, now, type Program, receive, sleep } from '../../runtime/operation.ts'
 import type { FleetParts } from '../daemon.ts'
+import type { UnitManager } from '../manager/manager.ts'
 import { claimsOf } from '../placement/claims-of.ts'
+import { tiesOf } from '../placement/ties.ts'
+import type { UnitName } from '../unit.ts'
 import { unclaim } from './claims.ts'
-import { isAtRest, mayRun } from './current.ts'
+import { calledAtLast, isAtRest, mayRun } from './current.ts'
 import { keepFence } from './fence.ts'
 import { noteFiles } from './files.ts'
 import { type AgentMemory, freshMemory } from './memory.ts'
@@ -52,12 +55,24 @@ function* giveBackStopped({ manager, cache, session, config }: FleetParts, { bus
   const { lease } = session
   if (lease === undefined) return
   const { machine } = config
-  const units = new Map(manager.units().map((unit) => [unit.name, unit]))
   for (const name of cache.snapshot ? claimsOf(cache.snapshot, machine) : []) {
-    const here = units.get(name)
-    if (busy.has(name) || (here && !isAtRest(here))) continue
+    if (busy.has(name) || !(yield* hasStoppedForGood(manager, name))) continue
+    const here = manager.units().find((unit) => unit.name === name)
     busy.add(name) // once
     const hash = here?.hash ?? cache.snapshot?.jobs.get(name)?.unit?.hash ?? ''
     yield* unclaim({ machine, lease }, name, hash, undefined)
   }
+}
+
+/** What a failure starts shows a moment after the failure itself. So a unit that another one names is looked at twice. */
+function* hasStoppedForGood(manager: UnitManager, name: UnitName): Program<boolean> {
+  const isOver = (): boolean => {
+    const units = new Map(manager.units().map((unit) => [unit.name, unit]))
+    const here = units.get(name)
+    return here === undefined || (isAtRest(here) && !calledAtLast(units, () => true).has(name))
+  }
+  if (!isOver()) return false
+  if (!manager.units().some((unit) => tiesOf(unit).starts.includes(name))) return true
+  yield* sleep(1)
+  return isOver()
 }

@@ -74,7 +74,7 @@ export function lacksUnit(first: Unit, here: (name: UnitName) => Unit | undefine
  * All that systemd may start because of a unit, also in turn.
  * @param here undefined: that unit is not to be on the machine
  */
-export function startedBy(first: Unit, here: (name: UnitName) => Unit | undefined): ReadonlySet<UnitName> {
+export function startedBy(first: Written, here: (name: UnitName) => Written | undefined): ReadonlySet<UnitName> {
   const started = new Set<UnitName>()
   const open = [first]
   for (let next = open.pop(); next !== undefined; next = open.pop()) {

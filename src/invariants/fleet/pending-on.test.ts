@@ -29,3 +29,10 @@ test('it may end by itself once it has', () =>
 
 test('it is not waited for where systemd may have stopped it with another', () =>
   expect(pendingWork(stoppedAndStarted(running(`[Unit]\nPartOf=a.service\n\n${PLAIN}`)))).toBeUndefined())
+
+test('one that has run, and that its timer starts again, is not waited for', () => {
+  const again = (story: FleetStory) => over(story).shows(DB, 'm0', 'activating', 'start')
+  const timer = running().create('db.timer', '[Timer]\nOnActiveSec=1\n').place('db.timer', 'm0').claim('db.timer', 'm0')
+  expect(pendingWork(again(running()))).toBe('db.service is activating on m0')
+  expect(pendingWork(again(timer.shows('db.timer', 'm0', 'active', 'waiting')))).toBeUndefined()
+})

@@ -23,6 +23,10 @@ export function* pendingOn(known: KnownOfUnits, id: MachineId): Generator<string
   const { snapshot, shown, processes } = known
   const { units, unknown } = desiredOn(snapshot, id)
   const called = onCall(units)
+  const timers = [...units.values()].filter(
+    ({ unit, targetState }) => unit.name.endsWith('.timer') && targetState === 'launched',
+  )
+  const timed = new Set(timers.flatMap(({ unit }) => tiesOf(unit).starts))
   const mayRun = (name: string): boolean => units.get(name)?.targetState === 'launched' || called.has(name)
   for (const { unit: name, hash } of processes.on(id)) {
     if (unknown.includes(name) || (mayRun(name) && units.get(name)?.unit.hash === hash)) continue
@@ -31,7 +35,10 @@ export function* pendingOn(known: KnownOfUnits, id: MachineId): Generator<string
   for (const wanted of units.values()) {
     const { name } = wanted.unit
     const lacks = !hasAllItNeeds(wanted.unit, (other) => units.get(other)?.unit)
-    const why = pendingFor(known, wanted, id, shown?.get(name), { isCalled: called.has(name), lacks })
+    const why = pendingFor(known, wanted, id, shown?.get(name), {
+      isCalled: called.has(name) || timed.has(name),
+      lacks,
+    })
     if (why !== undefined) yield why
   }
   for (const name of claimsOf(snapshot, id)) {
@@ -52,6 +59,7 @@ function pendingFor(
   const { name, hash, requirements } = unit
   if (state === undefined || state.hash !== hash) return `${name} is not loaded on ${id}`
   if (targetState === 'loaded' && isCalled) return undefined // it comes and goes with others, or whenever its timer says
+  if (isCalled && state.active === 'activating' && processes.hasRun(id, name)) return undefined // so does one that was started
   if (isStartingOrStopping(state)) return `${name} is ${state.active} on ${id}`
   if (targetState === 'loaded') return state.active === 'active' ? `${name} still runs on ${id}` : undefined
   if (!requirements.global && snapshot.claims.get(name) !== id) return `${name} has not started on ${id}`
