@@ -59,6 +59,7 @@ const triesOnce = failingAs(function* (answer) {
 
 /** It takes no answer for the end of its lease. */
 const givesUp = failingAs(function* () {
+  yield* sleep(0)
   return fail(FAILURES.leaseNotFound)
 })
 

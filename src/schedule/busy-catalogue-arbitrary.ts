@@ -3,13 +3,12 @@
 // it, or barred once it was overtaken. Mostly one machine misses all that, and is then given what the catalogue has come to.
 
 import fc from 'fast-check'
-import { mostlyInstalled } from '../actions/publish.ts'
+import { mostlyInstalled, type Publish } from '../actions/publish.ts'
 import { LADDER } from '../actions/versions.ts'
 import type { Setting } from '../machine/setting.ts'
 import { updatersOf } from '../machine/topology.ts'
 import { turnMs } from '../machine/tuning.ts'
 import { CHANNEL_ORDER } from '../updates/rollout/catalogue.ts'
-import type { Behaviour } from '../worlds/world.ts'
 import type { Operation, Step, When } from './schedule.ts'
 
 const MOST_RELEASES = 4
@@ -23,7 +22,7 @@ interface Move {
   readonly verb: (typeof VERBS)[number]
   /** Which release, of those that it can be about. */
   readonly which: number
-  readonly behaviour: Behaviour
+  readonly behaviour: NonNullable<Publish['behaviour']>
   /** After the one before. */
   readonly waitMs: number
 }
