@@ -76,6 +76,7 @@ const STORIES: readonly (readonly [Story, Share])[] = [
   [leavesUnheard, lots(3, 11)],
   [recoversUnheard, oneIn(4, 50)],
   [restartedMeanwhile, oneIn(4, 50, 1)],
+  [restartedMeanwhile, (chance, schedule) => hasFleet(schedule.topology) && oneIn(8, 50, 2)(chance, schedule)],
   [(schedule, chance) => afterBadRelease(schedule, scattered(chance + 61)), publishing(oneIn(2, 60))],
   [withdrawnAfterAll, publishing(oneIn(6, 60, 1))],
   [failsAfterOthers, lots(5)],
