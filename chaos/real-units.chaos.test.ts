@@ -78,7 +78,8 @@ test('a unit that fails says why, in the words of whoever refused', async () => 
     ...{ when: { at: 0 }, do: 'start-unit', machine: 'm0', unit, file },
   })
   const schedule = scheduleOf(1, [
-    started('taken.service', service(`/usr/bin/docker run --name taken -p 49153:${PORT} ${image}`)),
+    // a simple service is at rest as soon as its process is there, and the trial would not wait for Docker's answer
+    started('taken.service', `${service(`/usr/bin/docker run --name taken -p 49153:${PORT} ${image}`)}Type=oneshot\n`),
     started('shell.service', service("/bin/sh -c 'echo no such luck >&2; exit 3'")),
     started('missing.service', service('/no/such/program')),
   ])

@@ -134,6 +134,40 @@ const found: Readonly<Record<string, Found>> = {
       { when: { at: 2_000 }, do: 'ask-reboot', machine: 'm0' },
     ],
   },
+  'a unit was taken for moved without reason, whose peer is global and was replaced': {
+    topology: cluster({ both: 3 }),
+    seeds: 5,
+    steps: [
+      {
+        when: { at: 0 },
+        do: 'start-unit',
+        machine: 'm1',
+        unit: 'a.service',
+        file: `${PLAIN}\n[X-Fleet]\nGlobal=true\n`,
+      },
+      {
+        when: { at: 0 },
+        do: 'start-unit',
+        machine: 'm1',
+        unit: 'b.service',
+        file: `${PLAIN}\n[X-Fleet]\nMachineOf=a.service\n`,
+      },
+      {
+        when: { at: 3_000 },
+        do: 'start-unit',
+        machine: 'm1',
+        unit: 'c.service',
+        file: `${PLAIN}\n[X-Fleet]\nReplaces=a.service\nMachineOf=d.service\n`,
+      },
+      {
+        when: { at: 0 },
+        do: 'start-unit',
+        machine: 'm1',
+        unit: 'd.service',
+        file: `${PLAIN}\n[X-Fleet]\nMachineID=m0\n`,
+      },
+    ],
+  },
   'a machine that comes last waited for one that had the release, and could not say so any more': {
     topology: {
       machines: UPDATING.machines.map((machine) =>

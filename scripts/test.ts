@@ -1,5 +1,5 @@
-// `npm test [-- [--set-up] jest arguments]`: unit tests and properties, then the chaos tests where a Docker engine answers. The
-// hunts run beside all of these, on the processor time that is left over, and so do the tests of what was released beside the last.
+// `npm test [-- [--set-up] jest arguments]`: unit tests, properties and what was released, then the chaos tests where a Docker
+// engine answers. The hunts run beside all of these, on the processor time that is left over.
 //
 // --set-up                  first `docker:setup` and `redis:setup`, which wait for downloads much of their time; each counts as a test
 // SEATRIAL_DOCKER=required  no engine is a failure (what CI uses)
@@ -62,8 +62,8 @@ async function setUp(script: string): Promise<Tally> {
   return code === 0 ? { ...NONE, passed: 1 } : { ...NONE, failed: 1 }
 }
 
-/** @param aside has to be over before what runs alone */
-async function runChaos(aside: Promise<unknown>): Promise<readonly Tally[]> {
+/** @param hunts have to be over before what runs alone */
+async function runChaos(hunts: Promise<Tally>): Promise<readonly Tally[]> {
   if (docker === 'off') {
     console.error('chaos tests not run: SEATRIAL_DOCKER=off')
     return []
@@ -75,7 +75,7 @@ async function runChaos(aside: Promise<unknown>): Promise<readonly Tally[]> {
   }
   using _priority = raisePriority() // for all that runs side by side
   // a trial waits half of its time; with more than two at once the machines in them are late for each other
-  const [chaos] = await Promise.all([runJest(['--selectProjects', 'chaos', '--maxWorkers', '2']), aside])
+  const [chaos] = await Promise.all([runJest(['--selectProjects', 'chaos', '--maxWorkers', '2']), hunts])
   // a client looks every 50 ms, seeded bugs have their races to win, and Go's compiler takes all processors
   return [chaos, await runJest(['--selectProjects', 'alone', '--runInBand'])]
 }
@@ -85,16 +85,16 @@ if (!['auto', 'required', 'off'].includes(docker)) {
   process.exit(2)
 }
 
-/** Its tests stand still for as long as others take all processors. */
-const runAside = (project: string): Promise<Tally> =>
-  runJest(['--selectProjects', project, '--testTimeout', String(60 * 60_000)], true)
-
-const hunts = runAside('hunts')
+// a hunt stands still for as long as others take all processors
+const hunts = runJest(['--selectProjects', 'hunts', '--testTimeout', String(60 * 60_000)], true)
 const prepared = given.includes(SET_UP) ? [await setUp('docker-setup.ts'), await setUp('redis-setup.ts')] : []
-const quick = await runJest(['--selectProjects', 'unit', 'properties'])
-// not sooner: it installs packages, which would take the processors from tests that measure time
-const aside = Promise.all([hunts, runAside('released')])
-const ran = [quick, ...(await runChaos(aside)), ...(await aside)]
+const ran = [
+  await runJest(['--selectProjects', 'unit', 'properties']),
+  // installs packages, which would take the processors from tests that measure time
+  await runJest(['--selectProjects', 'released']),
+  ...(await runChaos(hunts)),
+  await hunts,
+]
 const tallies = [...prepared, ...ran]
 const sum = (count: keyof Tally): number => tallies.reduce((total, tally) => total + tally[count], 0)
 const ranNone = ran.every(({ passed, failed }) => passed + failed === 0)

@@ -22,7 +22,7 @@ const stuck: Platform = {
 }
 
 function rebooted(platform: Platform, settleMs: number, ...steps: readonly Step[]) {
-  const machines = cluster({ both: 3 }).machines.map((machine) => ({ ...machine, fleet: { metadata: {} } }))
+  const machines = cluster({ both: 5 }).machines.map((machine) => ({ ...machine, fleet: { metadata: {} } }))
   const setting = { topology: { machines }, tuning: { ...fleetTimes(QUICK), settleMs } }
   const reboot: Step = { when: { at: 1_000 }, do: 'ask-reboot', machine: 'm1' }
   return runTrialNow(
@@ -42,4 +42,13 @@ test('and where a unit is still starting', () => {
   const file = '[Service]\nExecStartPre=/usr/bin/sleep 600\nExecStart=/usr/bin/app\nTimeoutStartSec=0\n'
   const slow: Step = { when: { at: 0 }, do: 'start-unit', machine: 'm0', unit: 'a.service', file }
   expect(about(rebooted(reference, 20_000, slow), ID).kind).toBe('undecided')
+})
+
+test('and where the machine of a unit has yet to be given up', () => {
+  const file = '[Service]\nExecStart=/usr/bin/app\n'
+  const steps: readonly Step[] = [
+    { when: { at: 0 }, do: 'start-unit', machine: 'm0', unit: 'a.service', file },
+    { when: { at: 1_300 }, do: 'power-cut', machine: 'm0' },
+  ]
+  expect(about(rebooted(stuck, 5_000, ...steps), ID).kind).toBe('undecided')
 })

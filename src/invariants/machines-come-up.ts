@@ -1,6 +1,7 @@
+import type { Snapshot } from '../fleet/snapshot.ts'
 import type { EventOf, MachineId } from '../history/event.ts'
 import { bootedWell } from './history/booted-well.ts'
-import { sharesId } from './fleet/registry-history.ts'
+import { registryDuring, sharesId } from './fleet/registry-history.ts'
 import { held, type Invariant, undecided, violated } from './invariant.ts'
 import { placeOf } from './fleet/by-subject.ts'
 import { eventsOf, hasSlots } from './history/kinds.ts'
@@ -14,7 +15,8 @@ import { goneIn, needsLostStore, stillOpen, waitOf, waitsOf } from './waits.ts'
 /**
  * Judged at the end of settling. Where machines have slots, one that gets a release which does not boot must fall back: it is
  * a violation if it is still down after half of the time that settling may take, counted from when the last fault was mended
- * or it last began a reboot. So it is where one without slots waits that long for nothing. Otherwise a machine that may still come up leaves the verdict undecided.
+ * or it last began a reboot. So it is where one without slots waits that long for nothing. Otherwise a machine that may
+ * still come up leaves the verdict undecided.
  */
 export const machinesComeUp: Invariant = {
   id: 'machines-come-up',
@@ -54,11 +56,17 @@ export const machinesComeUp: Invariant = {
 function waitsForNothing(view: View, id: MachineId, { settle, judged }: Settling): boolean {
   const since = judged.at - toleratedMs(view)
   const last = traceOf(view, id).findLast(({ kind }) => BOOT_TURNS.has(kind))
-  if (last?.kind !== 'boot.started' || Math.max(last.at, settle.at) > since || !hasQuorum(view)) return false
+  if (last?.kind !== 'boot.started' || Math.max(last.at, settle.at) > since) return false
+  if (!hasQuorum(view) || eventsOf(view, 'store.quorum').some(({ at }) => at > since)) return false
+  if (registryDuring(view, since, judged.at).some(waitsForEngine)) return false
   const states = new Map(eventsOf(view, 'unit.state').map((state) => [placeOf(state), state]))
   const isOnItsWay = ({ active, sub }: EventOf<'unit.state'>): boolean =>
     active === 'deactivating' || (active === 'activating' && sub !== 'auto-restart')
   return ![...states.values()].some((state) => isOnItsWay(state) || state.at > since)
 }
+
+/** Nobody leads, or the units of a lost machine have yet to be given to others. */
+const waitsForEngine = ({ leader, machines }: Snapshot): boolean =>
+  leader === undefined || [...machines.values()].some(({ lost }) => lost)
 
 const BOOT_TURNS: ReadonlySet<string> = new Set(['boot.started', 'reboot.started', 'machine.off'])

@@ -3,7 +3,7 @@
 
 import { firstOf, now, type Program, receive, sleep } from '../../runtime/operation.ts'
 import type { FleetParts } from '../daemon.ts'
-import type { UnitManager } from '../manager/manager.ts'
+import type { ManagedUnit, UnitManager } from '../manager/manager.ts'
 import { claimsOf } from '../placement/claims-of.ts'
 import { tiesOf } from '../placement/ties.ts'
 import type { UnitName } from '../unit.ts'
@@ -57,7 +57,7 @@ function* giveBackStopped({ manager, cache, session, config }: FleetParts, { bus
   const { machine } = config
   for (const name of cache.snapshot ? claimsOf(cache.snapshot, machine) : []) {
     if (busy.has(name) || !(yield* hasStoppedForGood(manager, name))) continue
-    const here = manager.units().find((unit) => unit.name === name)
+    const here = lookAt(manager.units()).units.get(name)
     busy.add(name) // once
     const hash = here?.hash ?? cache.snapshot?.jobs.get(name)?.unit?.hash ?? ''
     yield* unclaim({ machine, lease }, name, hash, undefined)
@@ -67,12 +67,35 @@ function* giveBackStopped({ manager, cache, session, config }: FleetParts, { bus
 /** What a failure starts shows a moment after the failure itself. So a unit that another one names is looked at twice. */
 function* hasStoppedForGood(manager: UnitManager, name: UnitName): Program<boolean> {
   const isOver = (): boolean => {
-    const units = new Map(manager.units().map((unit) => [unit.name, unit]))
+    const { units, awaited } = lookAt(manager.units())
     const here = units.get(name)
-    return here === undefined || (isAtRest(here) && !calledAtLast(units, () => true).has(name))
+    return here === undefined || (isAtRest(here) && !awaited.has(name))
   }
   if (!isOver()) return false
-  if (!manager.units().some((unit) => tiesOf(unit).starts.includes(name))) return true
+  if (!lookAt(manager.units()).named.has(name)) return true
   yield* sleep(1)
   return isOver()
+}
+
+interface Look {
+  readonly units: ReadonlyMap<UnitName, ManagedUnit>
+  /** Those that may yet be started because of others, and those that any other names so. */
+  readonly awaited: ReadonlySet<UnitName>
+  readonly named: ReadonlySet<UnitName>
+}
+
+/** The manager shows the same list until something changes, and it is asked about each claim. */
+const looks = new WeakMap<readonly ManagedUnit[], Look>()
+
+function lookAt(shown: readonly ManagedUnit[]): Look {
+  const known = looks.get(shown)
+  if (known !== undefined) return known
+  const units = new Map(shown.map((unit) => [unit.name, unit]))
+  const look = {
+    units,
+    awaited: calledAtLast(units, () => true),
+    named: new Set(shown.flatMap((unit) => tiesOf(unit).starts)),
+  }
+  looks.set(shown, look)
+  return look
 }

@@ -11,7 +11,7 @@ import { toldBy } from '../history/told-by.ts'
 import type { View } from '../history/view.ts'
 import { offOf, registeredAt, timelinesOf } from './by-subject.ts'
 import { goesDown } from './going-down.ts'
-import { sharesId } from './registry-history.ts'
+import { behindMs, sharesId } from './registry-history.ts'
 
 export interface EndedSession {
   readonly kind: 'session ended'
@@ -22,7 +22,7 @@ export interface EndedSession {
   readonly id: string
 }
 
-/** A new daemon ends the session of the last one, a machine that goes down its own, and of two with one id either may be meant. */
+/** A new daemon may end the session of the last one, a machine that goes down its own, and of two with one id either may be meant. */
 export const endedSessionsIn = memoised((view): readonly EndedSession[] =>
   view.writes.flatMap(({ kind, key, at, id }) => {
     const subject = kind === 'store.deleted' && key.startsWith(MACHINES) ? parseKey(key) : undefined
@@ -37,7 +37,10 @@ function isOwnAndRunning(view: View, { machine, at }: EndedSession): boolean {
   if (since === undefined || offOf(view, machine).hasBetween(since, until)) return false
   const daemon = daemonsOf(view, machine).lastUntil(until)
   return (
-    daemon !== undefined && daemon.at <= since && !sharesId(view, toldBy(daemon)) && !goesDown(view, { machine, at })
+    daemon !== undefined &&
+    daemon.at <= Math.max(since, at - behindMs(view)) &&
+    !sharesId(view, toldBy(daemon)) &&
+    !goesDown(view, { machine, at })
   )
 }
 

@@ -2,6 +2,7 @@
 
 import type { Unit } from '../../fleet/unit.ts'
 import { heardBy } from '../history/clock-slack.ts'
+import { memoised } from '../history/memo.ts'
 import type { View } from '../history/view.ts'
 import { tiesOf } from '../rules/ties.ts'
 import { timelinesOf } from './by-subject.ts'
@@ -41,12 +42,16 @@ function wasCalledOff(view: View, names: ReadonlySet<string>, at: number): boole
 /** Also in turn: a stop is handed on by units that do not run. */
 function followedBy(view: View, unit: Unit): ReadonlySet<string> {
   const followed = new Set(tiesOf(unit).follows)
-  const all = followed.size === 0 ? [] : everyUnitOf(view)
   for (const name of followed) {
-    for (const next of all.flatMap((file) => (file.name === name ? tiesOf(file).follows : []))) followed.add(next)
+    for (const next of filesByName(view)
+      .get(name)
+      ?.flatMap((file) => tiesOf(file).follows) ?? [])
+      followed.add(next)
   }
   return followed
 }
+
+const filesByName = memoised((view) => Map.groupBy(everyUnitOf(view), ({ name }) => name))
 
 /** `Conflicts=` in the section for systemd, of either. */
 const shutsOut = (one: Unit, other: Unit | undefined): boolean =>

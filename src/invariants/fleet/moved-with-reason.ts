@@ -3,7 +3,7 @@ import type { Unit } from '../../fleet/unit.ts'
 import type { MachineId } from '../../history/event.ts'
 import { each, type Invariant } from '../invariant.ts'
 import { clock } from '../history/clock.ts'
-import { hasPlaceFor } from './places.ts'
+import { hasPlaceFor, isToHavePlace } from './places.ts'
 import { registryOf, versionsDuring } from './registry-history.ts'
 import type { RegistryVersion } from './registry-version.ts'
 import type { View } from '../history/view.ts'
@@ -71,7 +71,7 @@ function mayLeave({ unit, machine: id, version }: Taken, { revision, snapshot }:
     other.targetState !== 'inactive' &&
     (other.target === id || other.unit === undefined || other.unit.requirements.global)
   const mayBeMissing = (peer: Job | undefined): boolean =>
-    !isThere(peer) || (peer?.unit?.requirements.global === true && !hasPlaceFor(snapshot, peer.unit, id))
+    !isThere(peer) || (peer?.unit?.requirements.global === true && maySpare(snapshot, peer.unit, id))
   if (requirements.peers.some((peer) => mayBeMissing(jobs.get(peer)))) return true
   for (const other of jobs.values()) {
     if (other.name === name || other.targetState === 'inactive') continue
@@ -81,6 +81,11 @@ function mayLeave({ unit, machine: id, version }: Taken, { revision, snapshot }:
   }
   return false
 }
+
+/** A global unit stays away from a machine that is not what it requires, or has one that conflicts with it or replaces it. */
+const maySpare = (registry: Snapshot, global: Unit, id: MachineId): boolean =>
+  !hasPlaceFor(registry, global, id) ||
+  [...registry.jobs.values()].some((job) => isToHavePlace(job) && hasToYield(global, job.unit))
 
 /** Two units that replace each other both stay. */
 const hasToYield = (unit: Unit, to: Unit): boolean =>

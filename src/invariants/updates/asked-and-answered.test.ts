@@ -177,8 +177,9 @@ describe('failed-rollout-stopped', () => {
 
   test('in safe mode it is violated by a group that goes on when too many have run out of time', () => {
     const denied = (story: Story): Story => {
+      const track = '5b810680-e36a-4879-b98a-4f989e80b899' // alpha, as a machine may name it
       const why = 'error-maxTimedOutUpdatesLimitReached'
-      story.tell('m1', { kind: 'update.checked', machine: 'm1', track: 'alpha', result: 'denied', why })
+      story.tell('m1', { kind: 'update.checked', machine: 'm1', track, result: 'denied', why })
       return later(story)
     }
     const safe = () => offered().policy({ safeMode: true }).grant('m0', '2.0.0')

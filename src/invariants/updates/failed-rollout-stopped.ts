@@ -8,7 +8,7 @@ import type { View } from '../history/view.ts'
 import { both, each, type Invariant } from '../invariant.ts'
 import type { Violation } from '../verdict.ts'
 import { type InstanceVersion, instancesOf } from './instances.ts'
-import { catalogueAt, cataloguesOf, type CatalogueVersion } from './releases.ts'
+import { catalogueAt, cataloguesOf, type CatalogueVersion, groupAsked } from './releases.ts'
 import { isFailure, othersTried } from './tries.ts'
 
 interface Failure {
@@ -52,7 +52,8 @@ const deniedForTime = (view: View): readonly EventOf<'update.checked'>[] =>
 function neverStopped(view: View, { machine, track, at, id }: EventOf<'update.checked'>): Violation | undefined {
   const until = heardBy(view, at)
   const isOff = ({ catalogue, event }: CatalogueVersion): boolean =>
-    (event?.at ?? 0) <= until && (catalogue === undefined || groupOf(catalogue, track)?.policy.updatesEnabled === false)
+    (event?.at ?? 0) <= until &&
+    (catalogue === undefined || groupAsked(catalogue, track)?.policy.updatesEnabled === false)
   if (view.endedAt < until || cataloguesOf(view).some(isOff)) return undefined
   const says = `${machine} was told at ${clock(at)} that too many machines of ${track} had run out of time; safe mode stops the rollout for that, and it was not stopped.`
   return { says, at, events: [id] }

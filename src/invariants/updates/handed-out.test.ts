@@ -105,6 +105,16 @@ describe('withdrawn-not-offered', () => {
       'withdrawn-not-offered',
       /though that was barred from its channel\.$/,
     )
+    const goesOn = overtaken()
+    goesOn.tell('m0', {
+      kind: 'update.checked',
+      machine: 'm0',
+      track: 'alpha',
+      result: 'update',
+      version: '2.0.0',
+      why: GOES_ON,
+    })
+    expect(says(goesOn.judged(), 'withdrawn-not-offered')).toBe('')
     expect(violatedBy(barred(overtaken(), 'beta').checked('m0', 'update', '2.0.0').judged())).toEqual([])
   })
 

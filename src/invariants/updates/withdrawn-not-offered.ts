@@ -1,13 +1,13 @@
 import type { EventOf, MachineId } from '../../history/event.ts'
 import { GOES_ON } from '../../updates/omaha/codes.ts'
-import { type Catalogue, groupOf, packageOf } from '../../updates/rollout/catalogue.ts'
+import { type Catalogue, packageOf } from '../../updates/rollout/catalogue.ts'
 import { both, each, type Invariant } from '../invariant.ts'
 import { eventsOf } from '../history/kinds.ts'
 import { clock } from '../history/clock.ts'
 import { heardBy } from '../history/clock-slack.ts'
 import { countWhere } from '../history/timeline.ts'
 import type { Violation } from '../verdict.ts'
-import { cataloguesOf } from './releases.ts'
+import { cataloguesOf, groupAsked } from './releases.ts'
 import { stoodStill } from '../history/stood-still.ts'
 import type { View } from '../history/view.ts'
 
@@ -49,9 +49,9 @@ function* barredOffers(view: View): Generator<Violation> {
   const versions = cataloguesOf(view)
   if (!versions.some(({ catalogue }) => catalogue?.packages.some((each) => each.blacklistedChannels))) return
   const upTo = (at: number): number => countWhere(versions, ({ event }) => (event?.at ?? -Infinity) <= at)
-  for (const { machine, track, result, version = '', at, id } of eventsOf(view, 'update.checked')) {
+  for (const { machine, track, result, version = '', why, at, id } of eventsOf(view, 'update.checked')) {
     const decidedFrom = at - view.tuning.callTimeoutMs
-    if (result !== 'update' || stoodStill(view, machine, decidedFrom, at)) continue
+    if (result !== 'update' || why === GOES_ON || stoodStill(view, machine, decidedFrom, at)) continue
     const known = versions.slice(upTo(decidedFrom) - 1, upTo(heardBy(view, at)))
     if (!known.every(({ catalogue }) => catalogue && isBarred(catalogue, track, version))) continue
     const says = `${machine} was offered ${version} at ${clock(at)}, though that was barred from its channel.`
@@ -60,7 +60,7 @@ function* barredOffers(view: View): Generator<Violation> {
 }
 
 const isBarred = (catalogue: Catalogue, track: string, version: string): boolean =>
-  packageOf(catalogue, version)?.blacklistedChannels?.includes(groupOf(catalogue, track)?.channel ?? '') === true
+  packageOf(catalogue, version)?.blacklistedChannels?.includes(groupAsked(catalogue, track)?.channel ?? '') === true
 
 /** What machines were answered after a release had been withdrawn that they had been offered, or are offered now. */
 function* answersAfter(view: View): Generator<Answer> {
