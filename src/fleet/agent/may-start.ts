@@ -14,7 +14,7 @@ export interface StartContext {
   readonly units: readonly ManagedUnit[]
   readonly at: number
   readonly fenceAt: number
-  /** A unit that the registry wants on this machine, and on no other; undefined: it does not. */
+  /** A unit that the registry wants on this machine; undefined: it does not. */
   readonly toBeHere: (name: UnitName) => Unit | undefined
 }
 
@@ -37,8 +37,9 @@ export function whyNotYet(unit: Unit, memory: AgentMemory, context: StartContext
     if (memory.claims.get(unit.name)?.hash !== unit.hash) return NO_CLAIM
   }
   const isBehind = (name: UnitName): boolean => {
-    const [other, hash] = [context.units.find((each) => each.name === name), context.toBeHere(name)?.hash]
-    return hash === undefined || !isLoaded(memory, other, hash) || memory.claims.get(name)?.hash !== hash
+    const [other, wanted] = [context.units.find((each) => each.name === name), context.toBeHere(name)]
+    if (wanted === undefined || !isLoaded(memory, other, wanted.hash)) return true
+    return !wanted.requirements.global && memory.claims.get(name)?.hash !== wanted.hash
   }
   const behind = [...startedBy(unit, context.toBeHere)].find(isBehind)
   return behind && `${behind}, which may be started with it, has no claim or no file yet`

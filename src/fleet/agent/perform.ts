@@ -3,6 +3,7 @@
 
 import { now, type Outcome, type Program } from '../../runtime/operation.ts'
 import type { FleetParts } from '../daemon.ts'
+import { desiredOn } from '../placement/desired.ts'
 import type { Snapshot } from '../snapshot.ts'
 import type { Unit, UnitName } from '../unit.ts'
 import { serialiseUnitFile } from '../unit-file/serialise.ts'
@@ -114,6 +115,7 @@ const OPERATIONS: { readonly [Kind in UnitTask['kind']]: Operation<Kind> } = {
     const at = yield* now()
     const toBeHere = (other: UnitName): Unit | undefined => {
       const job = snapshot.jobs.get(other)
+      if (job?.unit?.requirements.global) return desiredOn(snapshot, config.machine).units.get(other)?.unit
       if (job?.target !== config.machine || job.targetState === 'inactive') return undefined
       // one whose target state cannot be read is left as it is: if its file is here, systemd may start it
       return job.targetState !== undefined || manager.units().some((unit) => unit.name === other) ? job.unit : undefined
