@@ -34,6 +34,14 @@ const UPDATING: Topology = {
   machines: cluster({ both: 3 }).machines.map((machine) => ({ ...machine, channel: 'alpha' })),
 }
 
+const started = (at: number, unit: string, file: string): Step => ({
+  when: { at },
+  do: 'start-unit',
+  machine: 'm1',
+  unit,
+  file,
+})
+
 interface Found {
   readonly topology: Topology
   /** It showed in some seeds only. */
@@ -48,7 +56,7 @@ const found: Readonly<Record<string, Found>> = {
     },
     seeds: 50,
     steps: [
-      { when: { at: 0 }, do: 'start-unit', machine: 'm1', unit: 'web@2.service', file: PULLED },
+      started(0, 'web@2.service', PULLED),
       { when: { at: 0 }, do: 'start-unit', machine: 'm0', unit: 'web@1.service', file: PULLED },
       { when: { at: 0 }, do: 'publish', version: '1.1.0', channel: 'alpha' },
       { when: { at: 1000 }, do: 'promote', version: '1.1.0', channel: 'beta' },
@@ -68,23 +76,17 @@ const found: Readonly<Record<string, Found>> = {
     topology: UPDATING,
     seeds: 300,
     steps: [
-      { when: { at: 0 }, do: 'start-unit', machine: 'm1', unit: 'b.service', file: PLAIN },
-      { when: { at: 100 }, do: 'start-unit', machine: 'm1', unit: 'a.service', file: WITH_B },
-      { when: { at: 1_000 }, do: 'start-unit', machine: 'm1', unit: 'b.service', file: `${PLAIN}Nice=5\n` },
+      started(0, 'b.service', PLAIN),
+      started(100, 'a.service', WITH_B),
+      started(1_000, 'b.service', `${PLAIN}Nice=5\n`),
     ],
   },
   'a unit was never started, since the one that it waited for was stopped while it started': {
     topology: cluster({ both: 3 }),
     seeds: 5,
     steps: [
-      { when: { at: 0 }, do: 'start-unit', machine: 'm1', unit: 'a.service', file: WITH_B },
-      {
-        when: { at: 0 },
-        do: 'start-unit',
-        machine: 'm1',
-        unit: 'b.service',
-        file: `${PLAIN}ExecStartPre=/bin/sleep 1\n`,
-      },
+      started(0, 'a.service', WITH_B),
+      started(0, 'b.service', `${PLAIN}ExecStartPre=/bin/sleep 1\n`),
       { when: { at: 500 }, do: 'stop-unit', machine: 'm1', unit: 'b.service' },
     ],
   },
@@ -92,7 +94,7 @@ const found: Readonly<Record<string, Found>> = {
     topology: cluster({ both: 3 }),
     seeds: 5,
     steps: [
-      { when: { at: 0 }, do: 'start-unit', machine: 'm1', unit: 'a.service', file: WITH_B },
+      started(0, 'a.service', WITH_B),
       {
         when: { at: 0 },
         do: 'load-unit',
@@ -108,20 +110,8 @@ const found: Readonly<Record<string, Found>> = {
     topology: cluster({ both: 3 }),
     seeds: 5,
     steps: [
-      {
-        when: { at: 0 },
-        do: 'start-unit',
-        machine: 'm1',
-        unit: 'a.service',
-        file: `[Unit]\nRequires=b.service\n\n${PLAIN}`,
-      },
-      {
-        when: { at: 0 },
-        do: 'start-unit',
-        machine: 'm1',
-        unit: 'b.service',
-        file: `${PLAIN}\n[X-Fleet]\nGlobal=true\nConflicts=a.service\n`,
-      },
+      started(0, 'a.service', `[Unit]\nRequires=b.service\n\n${PLAIN}`),
+      started(0, 'b.service', `${PLAIN}\n[X-Fleet]\nGlobal=true\nConflicts=a.service\n`),
       { when: { at: 2_000 }, do: 'ask-reboot', machine: 'm1' },
     ],
   },
@@ -130,7 +120,7 @@ const found: Readonly<Record<string, Found>> = {
     seeds: 50,
     steps: [
       { when: { at: 0 }, do: 'load-unit', machine: 'm1', unit: 'b.service', file: PLAIN },
-      { when: { at: 0 }, do: 'start-unit', machine: 'm1', unit: 'a.service', file: FAILS_TO_STOP },
+      started(0, 'a.service', FAILS_TO_STOP),
       { when: { at: 2_000 }, do: 'ask-reboot', machine: 'm0' },
     ],
   },
@@ -138,34 +128,10 @@ const found: Readonly<Record<string, Found>> = {
     topology: cluster({ both: 3 }),
     seeds: 5,
     steps: [
-      {
-        when: { at: 0 },
-        do: 'start-unit',
-        machine: 'm1',
-        unit: 'a.service',
-        file: `${PLAIN}\n[X-Fleet]\nGlobal=true\n`,
-      },
-      {
-        when: { at: 0 },
-        do: 'start-unit',
-        machine: 'm1',
-        unit: 'b.service',
-        file: `${PLAIN}\n[X-Fleet]\nMachineOf=a.service\n`,
-      },
-      {
-        when: { at: 3_000 },
-        do: 'start-unit',
-        machine: 'm1',
-        unit: 'c.service',
-        file: `${PLAIN}\n[X-Fleet]\nReplaces=a.service\nMachineOf=d.service\n`,
-      },
-      {
-        when: { at: 0 },
-        do: 'start-unit',
-        machine: 'm1',
-        unit: 'd.service',
-        file: `${PLAIN}\n[X-Fleet]\nMachineID=m0\n`,
-      },
+      started(0, 'a.service', `${PLAIN}\n[X-Fleet]\nGlobal=true\n`),
+      started(0, 'b.service', `${PLAIN}\n[X-Fleet]\nMachineOf=a.service\n`),
+      started(3_000, 'c.service', `${PLAIN}\n[X-Fleet]\nReplaces=a.service\nMachineOf=d.service\n`),
+      started(0, 'd.service', `${PLAIN}\n[X-Fleet]\nMachineID=m0\n`),
     ],
   },
   'a machine that comes last waited for one that had the release, and could not say so any more': {
@@ -187,7 +153,7 @@ const found: Readonly<Record<string, Found>> = {
     topology: cluster({ both: 2 }),
     seeds: 200,
     steps: [
-      { when: { at: 0 }, do: 'start-unit', machine: 'm1', unit: 'loner.service', file: LONER },
+      started(0, 'loner.service', LONER),
       { when: { at: 0 }, do: 'start-unit', machine: 'm1', unit: NAME, file: APP },
       { when: { on: 'unit.up', plusMs: 0 }, do: 'crash-daemon', machine: 'm0', daemon: 'fleet', forMs: 1000 },
       { when: { on: 'unit.up', plusMs: 0 }, do: 'destroy-unit', machine: 'm1', unit: 'loner.service' },
@@ -219,7 +185,7 @@ const found: Readonly<Record<string, Found>> = {
     topology: UPDATING,
     seeds: 200,
     steps: [
-      { when: { at: 150 }, do: 'start-unit', machine: 'm1', unit: 'pinned@b.service', file: APP },
+      started(150, 'pinned@b.service', APP),
       { when: { at: 350 }, do: 'ask-reboot', machine: 'm0' },
       { when: { at: 365 }, do: 'configure', machine: 'm0', strategy: 'etcd-lock' },
       { when: { at: 360 }, do: 'ask-reboot', machine: 'm1' },
@@ -287,7 +253,7 @@ test('the claim of an OnFailure= is kept while the unit that names it stops', ()
       topology: { machines: cluster({ both: 3 }).machines.map(withFleet) },
       steps: [
         { when: { at: 0 }, do: 'load-unit', machine: 'm1', unit: 'b.service', file: PLAIN },
-        { when: { at: 0 }, do: 'start-unit', machine: 'm1', unit: 'a.service', file: FAILS_TO_STOP },
+        started(0, 'a.service', FAILS_TO_STOP),
         { when: { at: 2_000 }, do: 'stop-unit', machine: 'm1', unit: 'a.service' },
       ],
     },

@@ -43,10 +43,8 @@ function wasCalledOff(view: View, names: ReadonlySet<string>, at: number): boole
 function followedBy(view: View, unit: Unit): ReadonlySet<string> {
   const followed = new Set(tiesOf(unit).follows)
   for (const name of followed) {
-    for (const next of filesByName(view)
-      .get(name)
-      ?.flatMap((file) => tiesOf(file).follows) ?? [])
-      followed.add(next)
+    const files = filesByName(view).get(name) ?? []
+    for (const next of files.flatMap((file) => tiesOf(file).follows)) followed.add(next)
   }
   return followed
 }

@@ -32,7 +32,7 @@ export const outagesRiddenOut: Invariant = {
 function* lossesIn(view: View): Generator<Loss> {
   const twins = new Set(eventsOf(view, 'fleet.duplicate').map(({ machine }) => machine))
   const joined = new Set<string>()
-  const counts = (event: Pick<Loss, 'machine' | 'at'>): boolean => !twins.has(event.machine) && !goesDown(view, event)
+  const counts = (event: Loss): boolean => !twins.has(event.machine) && !goesDown(view, event)
   for (const event of eventsAmong(view, 'fleet.fenced', 'fleet.joined')) {
     if (joined.has(event.source) && counts(event)) yield event
     joined.add(event.source)

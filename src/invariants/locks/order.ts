@@ -2,12 +2,11 @@
 
 import type { MachineId } from '../../history/event.ts'
 import { machineOf, type MachineSpec } from '../../machine/topology.ts'
-import { groupOf, groupWithId } from '../../updates/rollout/catalogue.ts'
 import { bootsOf } from '../history/boots.ts'
 import { inForce } from '../history/configurations.ts'
 import { traceOf } from '../history/traces.ts'
 import type { View } from '../history/view.ts'
-import { cataloguesOf, newer } from '../updates/releases.ts'
+import { cataloguesOf, groupAsked, newer } from '../updates/releases.ts'
 
 /** The release that was installed on the machine at that time and waited for its reboot; undefined: none. */
 export function pendingRelease(view: View, machine: MachineId, at: number): string | undefined {
@@ -55,7 +54,7 @@ function isHeard(view: View, machine: MachineId): boolean {
   const track = spec && inForce(view, spec).channel
   const catalogue = cataloguesOf(view).at(-1)?.catalogue
   if (track === undefined || catalogue === undefined) return false
-  return (groupOf(catalogue, track) ?? groupWithId(catalogue, track)) !== undefined
+  return groupAsked(catalogue, track) !== undefined
 }
 
 /** Since when it is the machine's turn to boot what is installed there; undefined: others still come first. */
