@@ -124,6 +124,30 @@ describe('one machine', () => {
     expect(t.claimant(UNIT)).toBeUndefined()
   })
 
+  test('so does a unit that would start such a one, and the file of one that a running unit could start', () => {
+    const rival = fileOf('c', 'Conflicts=a*\nGlobal=true\n')
+    const wanting = `[Unit]\nWants=c.service\n${fileOf('b', 'Global=true\n')}`
+    for (const runsFirst of [false, true]) {
+      const t = withUnit()
+      t.manager.slow.add(UNIT)
+      if (runsFirst) t.create('b.service', 'launched', wanting)
+      t.pass(300)
+      t.does(destroyUnit(UNIT))
+      t.create('c.service', 'loaded', rival)
+      t.pass(300)
+      if (!runsFirst) t.create('b.service', 'launched', wanting)
+      t.pass(1000)
+      const seen = () => ({
+        runs: t.manager.unit('b.service')?.alive,
+        hasFile: t.manager.unit('c.service') !== undefined,
+      })
+      expect(seen()).toEqual({ runs: runsFirst, hasFile: !runsFirst })
+      t.m0.does(t.manager.show(UNIT, { load: 'loaded', active: 'inactive', sub: 'dead' }))
+      t.pass(300)
+      expect(seen()).toEqual({ runs: true, hasFile: true })
+    }
+  })
+
   test('what cannot be read is left as it is', () => {
     const t = withUnit()
     t.store(jobKey(UNIT, 'target-state'), 'bogus')

@@ -3,7 +3,7 @@
 import { conflictBetween } from '../x-fleet/conflicts.ts'
 import { requirementsOf } from '../x-fleet/index.ts'
 import type { ManagedUnit } from '../manager/manager.ts'
-import { startedBy } from '../placement/ties.ts'
+import { startedBy, tiesOf } from '../placement/ties.ts'
 import type { Unit, UnitName } from '../unit.ts'
 import { isAtRest } from './current.ts'
 import { hashHere, isLoaded } from './files.ts'
@@ -21,7 +21,7 @@ export interface StartContext {
 /**
  * Why a unit may not be started yet; undefined: it may. Its file must be there and reloaded, it must not be being unloaded
  * (coreos/fleet #669), its claim must be held, and units that it conflicts with must have stopped. Units that systemd starts
- * because of it must have their files and claims, too: the agent would stop one without a claim, and systemd this one with it.
+ * because of it must be as ready: the agent would stop one without a claim, and systemd this one with it.
  */
 export function whyNotYet(unit: Unit, memory: AgentMemory, context: StartContext): string | undefined {
   const here = context.units.find(({ name }) => name === unit.name)
@@ -29,7 +29,7 @@ export function whyNotYet(unit: Unit, memory: AgentMemory, context: StartContext
   if (memory.filesChanged) return 'the files have not been read again'
   if (memory.unloading.has(unit.name)) return 'it is being unloaded'
   if (!isAtRest(here)) return 'it has not stopped yet'
-  const obstacle = context.units.find((other) => isInTheWay(unit, other, memory))
+  const obstacle = obstacleTo(unit, context.units, memory)
   if (obstacle) return `it conflicts with ${obstacle.name}, which has not stopped yet`
   if (!unit.requirements.global) {
     if (memory.lease === undefined || context.at >= context.fenceAt) return 'there is no session'
@@ -39,14 +39,23 @@ export function whyNotYet(unit: Unit, memory: AgentMemory, context: StartContext
   const isBehind = (name: UnitName): boolean => {
     const [other, wanted] = [context.units.find((each) => each.name === name), context.toBeHere(name)]
     if (wanted === undefined || !isLoaded(memory, other, wanted.hash)) return true
+    if (obstacleTo(wanted, context.units, memory)) return true
     return !wanted.requirements.global && memory.claims.get(name)?.hash !== wanted.hash
   }
   const behind = [...startedBy(unit, context.toBeHere)].find(isBehind)
-  return behind && `${behind}, which may be started with it, has no claim or no file yet`
+  return behind && `${behind}, which may be started with it, may not run yet`
 }
 
 /** The one reason that the agent can do something about: it asks for the claim. */
 export const NO_CLAIM = 'its claim is not held'
+
+/** Whether its file has to wait: a unit that runs here, as a timer, could start it beside one that it conflicts with. */
+export const wouldRunTooSoon = (unit: Unit, units: readonly ManagedUnit[], memory: AgentMemory): boolean =>
+  obstacleTo(unit, units, memory) !== undefined &&
+  units.some((other) => !isAtRest(other) && tiesOf(other).starts.length > 0)
+
+const obstacleTo = (unit: Unit, units: readonly ManagedUnit[], memory: AgentMemory): ManagedUnit | undefined =>
+  units.find((other) => isInTheWay(unit, other, memory))
 
 function isInTheWay(unit: Unit, other: ManagedUnit, memory: AgentMemory): boolean {
   if (other.name === unit.name || isAtRest(other)) return false

@@ -10,7 +10,7 @@ import { serialiseUnitFile } from '../unit-file/serialise.ts'
 import { askForClaim } from './claiming.ts'
 import { taskFailed } from './failed.ts'
 import { tellFence } from './fence.ts'
-import { NO_CLAIM } from './may-start.ts'
+import { NO_CLAIM, wouldRunTooSoon } from './may-start.ts'
 import type { AgentMemory } from './memory.ts'
 import type { AgentRules } from './rules.ts'
 import { type AgentTask, type UnitTask, WHY } from './tasks.ts'
@@ -91,8 +91,9 @@ const OPERATIONS: { readonly [Kind in UnitTask['kind']]: Operation<Kind> } = {
   },
 
   *load({ manager }, memory, _rules, { name, wanted }) {
-    if (manager.units().some((unit) => unit.name === name)) {
-      memory.retryNeeded = true // the old one has not gone yet
+    const units = manager.units()
+    if (units.some((unit) => unit.name === name) || wouldRunTooSoon(wanted.unit, units, memory)) {
+      memory.retryNeeded = true // the old one has not gone yet, or a rival
       return undefined
     }
     const outcome = yield* manager.load(name, serialiseUnitFile(wanted.unit.options))
