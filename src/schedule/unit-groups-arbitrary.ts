@@ -150,7 +150,7 @@ function askedWhileLost(setting: Setting, units: UnitPool): fc.Arbitrary<readonl
     ])
 }
 
-/** A unit is given another file while it is being scheduled, or when it runs. Perhaps somebody else changes it at the same time. */
+/** A unit is given another file while it is being scheduled, or when it runs. Perhaps somebody else changes it at the same time, or brings the first file again. */
 function givenAnotherFile(setting: Setting, units: UnitPool): fc.Arbitrary<readonly Step[]> {
   const { tuning } = setting
   return fc
@@ -163,23 +163,23 @@ function givenAnotherFile(setting: Setting, units: UnitPool): fc.Arbitrary<reado
       laterMs: fc.oneof(fc.nat({ max: 100 }), pause(tuning)),
       also: fc.option(
         fc.record({
-          verb: fc.constantFrom('stop-unit', 'unload-unit', 'destroy-unit'),
-          plusMs: fc.nat({ max: AT_ONCE_MS }),
+          verb: fc.constantFrom('stop-unit', 'unload-unit', 'destroy-unit', 'start-unit', 'submit-unit'),
+          plusMs: fc.oneof(fc.nat({ max: 2 }), fc.nat({ max: AT_ONCE_MS })),
         }),
       ),
     })
-    .map(({ files, turned, verb, through, at, laterMs, also }) => [
-      ...(turned ? files.toReversed() : files).map(({ name, text }, index) => ({
-        when: { at: at + index * laterMs },
-        do: index === 0 ? 'start-unit' : verb,
-        machine: through[index] as string,
-        unit: name,
-        file: text,
-      })),
-      ...(also
-        ? [{ when: { at: at + laterMs + also.plusMs }, do: also.verb, machine: through[0], unit: files[0].name }]
-        : []),
-    ])
+    .map(({ files, turned, verb, through: [machine, elsewhere], at, laterMs, also }): readonly Step[] => {
+      const [{ name: unit, text: file }, next] = turned ? [files[1], files[0]] : files
+      const changed: readonly Step[] = [
+        { when: { at }, do: 'start-unit', machine, unit, file },
+        { when: { at: at + laterMs }, do: verb, machine: elsewhere, unit: next.name, file: next.text },
+      ]
+      if (also === null) return changed
+      const meanwhile = { when: { at: at + laterMs + also.plusMs }, machine, unit }
+      const { verb: other } = also
+      const bringsFile = other === 'start-unit' || other === 'submit-unit'
+      return [...changed, bringsFile ? { ...meanwhile, do: other, file } : { ...meanwhile, do: other }]
+    })
 }
 
 /**

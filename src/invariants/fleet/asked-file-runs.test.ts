@@ -22,6 +22,13 @@ describe('asked-file-runs', () => {
       /^Whoever brought a file for db\.service was told at 00:00\.\d that all is well, and the registry never had that file\.$/,
     ))
 
+  test('is violated by a start that was given to the file of somebody else', () =>
+    breaks(
+      brought(new FleetStory().create(DB, PLAIN, 'loaded').replace(DB, OTHER, 'loaded').set(DB, 'launched'), PLAIN),
+      'asked-file-runs',
+      /and the registry never had that file as launched\.$/,
+    ))
+
   test('holds for the file that is there, however it is written, and for one that was refused', () => {
     const spaced = `# mine\r\n${PLAIN.replaceAll('\n', '\r\n')}`
     expect(about(brought(running(), spaced).judged(), 'asked-file-runs')).toEqual({ kind: 'holds', judged: 2 })

@@ -26,12 +26,15 @@ export const askedFileRuns: Invariant = {
         const { at, id } = answered
         // A request reads the registry and writes it, and each may take as long as a call may.
         const during = versionsDuring(view, at - 3 * view.tuning.callTimeoutMs, at + CLOCK_SLACK_MS)
-        const had = during.findLast(({ snapshot }) => {
-          const stored = snapshot.jobs.get(unit)?.unit
+        const had = Array.from(during, ({ snapshot }) => snapshot.jobs.get(unit)).filter((job) => {
+          const stored = job?.unit
           return stored?.hash === hash && (stored === undefined || isWhatItSays(stored, file))
         })
-        if (had !== undefined) return undefined
-        const says = `Whoever brought a file for ${unit} was told at ${clock(at)} that all is well, and the registry never had that file.`
+        // both at once: the state is not for a file that somebody else has brought meanwhile
+        const state = hash === undefined ? undefined : view.expected.states.get(answered.step)?.state
+        if (had.some((job) => state === undefined || job?.targetState === state)) return undefined
+        const what = had.length === 0 ? 'that file' : `that file as ${state}`
+        const says = `Whoever brought a file for ${unit} was told at ${clock(at)} that all is well, and the registry never had ${what}.`
         return { says, at, events: [id] }
       }),
       () =>

@@ -29,6 +29,29 @@ describe('requests that are done, and stay so', () => {
 })
 
 describe('releases-kept', () => {
+  const publishing = (story: Story) => void story.publish('2.0.0')
+
+  test.each<[string, Desk]>([
+    ['before the answer', new Desk().ask(PUBLISH, 'fail', publishing)],
+    ['after it', new Desk().ask(PUBLISH, 'fail').then(publishing)],
+  ])('is violated by a request that was refused, and done %s', (_, desk) =>
+    expect(says(desk.judged(), 'releases-kept')).toMatch(
+      /^Whoever was to publish it was told .* not done, and it was at/,
+    ),
+  )
+
+  test.each<[string, Desk]>([
+    ['was left open', new Desk().ask(PUBLISH, 'unknown', publishing)],
+    ['was refused, and done when it was made again', new Desk().ask(PUBLISH, 'fail').ask(PUBLISH, 'ok', publishing)],
+    ['was refused after one that was left open', new Desk().ask(PUBLISH, 'unknown').ask(PUBLISH, 'fail', publishing)],
+    [
+      'was refused, and asked for what the server then did by itself',
+      published()
+        .ask(STOP, 'fail')
+        .then((story) => story.policy({ updatesEnabled: false })),
+    ],
+  ])('holds for a request that %s', (_, desk) => expect(violatedBy(desk.judged())).not.toContain('releases-kept'))
+
   test('is violated by a release that was never stored', () => {
     const judgement = new Desk().ask(PUBLISH, 'ok').judged()
     expect(violatedBy(judgement)).toEqual(['releases-kept'])

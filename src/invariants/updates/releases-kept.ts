@@ -1,5 +1,5 @@
 import type { EventOf } from '../../history/event.ts'
-import { channelOf, packageOf } from '../../updates/rollout/catalogue.ts'
+import { type Catalogue, channelOf, groupOf, packageOf } from '../../updates/rollout/catalogue.ts'
 import { clock } from '../history/clock.ts'
 import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
 import type { View } from '../history/view.ts'
@@ -24,7 +24,11 @@ export const releasesKept: Invariant = {
     'What an operator was told is published, promoted, withdrawn or set stays so, until somebody asks for something else.',
   nature: 'safety',
   cases: 'request',
-  judge: (view) => both(asAsked(view), () => othersLeft(view)),
+  judge: (view) =>
+    both(
+      both(asAsked(view), () => refusedLeft(view)),
+      () => othersLeft(view),
+    ),
 }
 
 const asAsked = (view: View): Counted =>
@@ -41,6 +45,32 @@ const asAsked = (view: View): Counted =>
       events: [answered.id, ...(event ? [event.id] : [])],
     }
   })
+
+/** Whoever is told that a request was refused does not look again. A write whose answer was lost is no refusal. */
+function refusedLeft(view: View): Counted {
+  const [requests, versions] = [requestsOf(view), cataloguesOf(view)]
+  const isRefused = ({ answered }: OperatorsRequest): boolean => answered?.outcome === 'fail'
+  if (!requests.some(isRefused)) return held(0)
+  for (const [index, { catalogue, event }] of versions.entries()) {
+    const before = versions[index - 1]?.catalogue
+    if (!before || !catalogue || !event || stopsUpdates(before, catalogue)) continue
+    const open = requests.filter((request) => mayMakeAt(request, event.at))
+    if (!open.every(isRefused)) continue
+    const { answered } = open.find(({ asked }) => !asked.isDone(before) && asked.isDone(catalogue)) ?? {}
+    if (answered === undefined) continue
+    const says = `Whoever was to ${answered.does} was told at ${clock(answered.at)} that it is not done, and it was at ${clock(event.at)}.`
+    return violated({ says, at: Math.max(answered.at, event.at), events: [event.id, answered.id] })
+  }
+  return held(0)
+}
+
+/** A server does that by itself, too. */
+const stopsUpdates = (before: Catalogue, after: Catalogue): boolean =>
+  before.groups.some(({ track, policy }) => policy.updatesEnabled && !groupOf(after, track)?.policy.updatesEnabled)
+
+/** A request that was done is over with its answer. Of any other a write may still be on its way. */
+const mayMakeAt = ({ applied, answered }: OperatorsRequest, at: number): boolean =>
+  applied.at <= at + CLOCK_SLACK_MS && (answered?.outcome !== 'ok' || at <= answered.at + CLOCK_SLACK_MS)
 
 /**
  * A channel comes to no release that it may not offer. And whoever withdraws one has not withdrawn those before it: the channel goes back
