@@ -48,6 +48,7 @@ import templateActivated from './template-activated.ts'
 import triesWithoutPause from './tries-without-pause.ts'
 import unitHashIgnored from './unit-hash-ignored.ts'
 import waitsForOldSession from './waits-for-old-session.ts'
+import unreadIsEmpty from './unread-is-empty.ts'
 import watchFromNow from './watch-from-now.ts'
 import { type SeededBug, usually } from './seeded-bug.ts'
 
@@ -211,6 +212,12 @@ export const seededFleet: readonly SeededBug[] = [
     seenIn: 'coreos/fleet #1316, #1321',
     withinRuns: 4_000,
     atMostSteps: 4,
+  }),
+  ofFleet({
+    platform: unreadIsEmpty,
+    caughtBy: 'lists-honest',
+    seenIn: 'coreos/bugs #195',
+    atMostSteps: 3,
   }),
   ofFleet({
     platform: noFence,

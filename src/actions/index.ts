@@ -11,6 +11,7 @@ import { compactAction } from './compact.ts'
 import { configureAction } from './configure.ts'
 import { garbleStateAction } from './garble-state.ts'
 import { leaveGarbageAction } from './leave-garbage.ts'
+import { listAction } from './list.ts'
 import { markFloorAction } from './mark-floor.ts'
 import { operatorRebootAction } from './operator-reboot.ts'
 import { promoteAction } from './promote.ts'
@@ -56,6 +57,7 @@ export const actions = registryOf([
   addChannelAction,
   blacklistAction,
   compactAction,
+  listAction,
 ])
 
 export type ActionStep = FieldsOf<(typeof actions)[keyof typeof actions]>

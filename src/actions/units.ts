@@ -120,20 +120,24 @@ function put(desired: TargetState) {
 /** The API takes a write to the store and a read; each may take as long as a call to the store. */
 const patience = (tuning: Tuning): number => 3 * tuning.callTimeoutMs
 
-/** One request to a machine's API. */
+/**
+ * One request to a machine's API.
+ * @param kept what of the answer goes into the history, as `JSON.stringify` takes it; absent: all
+ */
 export function* ask(
   machine: string,
   method: string,
   target: string,
   body: Json | undefined,
   tuning: Tuning,
+  kept?: (key: string, value: unknown) => unknown,
 ): Program<Answered> {
   const contentTypes = body === undefined ? [] : ['application/json']
   const sent = { method, target, contentTypes, body: body === undefined ? '' : JSON.stringify(body) }
   const outcome = yield* request(machine, FLEET_SERVICE, sent, patience(tuning))
   if (outcome.kind !== 'ok') return { outcome: outcome.kind, detail: outcome.reason }
   const { status, body: says } = outcome.value as unknown as ApiReply // the only server is fleet's
-  return answeredBy(status, says === undefined ? '' : JSON.stringify(says))
+  return answeredBy(status, says === undefined ? '' : JSON.stringify(says, kept))
 }
 
 /** What an answer of fleet's API means. 503 leaves it open whether a change was made. */

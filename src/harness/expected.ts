@@ -17,12 +17,15 @@ export function expectedOf({ topology, steps, expect }: Schedule): Expected {
     notRunning: new Set(expect?.notRunning),
     sound: publishedOnly(SOUND, steps),
     untrusted: publishedOnly(UNTRUSTED, steps),
-    asked: byNumber(steps, (step) => ('unit' in step && 'machine' in step ? step.machine : undefined)),
+    asked: byNumber(steps, (step) =>
+      step.do === 'list' || ('unit' in step && 'machine' in step) ? step.machine : undefined,
+    ),
     states: byNumber(steps, wantedState),
     files: byNumber(steps, (step) =>
       'unit' in step && 'file' in step && step.file !== undefined ? broughtFile(step.unit, step.file) : undefined,
     ),
     metadata: byNumber(steps, (step) => (step.do === 'set-metadata' ? step : undefined)),
+    lists: byNumber(steps, (step) => (step.do === 'list' ? step.what : undefined)),
     releases: byNumber(steps, askedOfReleases),
     locks: byNumber(steps, (step) => askedOfLock(step, topology)),
     hungServers: byNumber(steps, hungServer),

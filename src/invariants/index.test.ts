@@ -107,6 +107,7 @@ const BEGINS_WITH: Readonly<Record<string, Is>> = {
   'files-before-starts': kind('unit.up', 'unit.task-failed'),
   'acknowledged-kept': unitAsked,
   'known-everywhere': kind('unit.denied'),
+  'lists-honest': kind('operator.answered'),
   'replicas-available': kind('reboot.started'),
   'one-leader': unitAsked,
   'comes-up': kind('phase'),

@@ -34,6 +34,7 @@ import { grantHeard } from './updates/grant-heard.ts'
 import { grantedOnce } from './updates/granted-once.ts'
 import { joinsAtOnce } from './fleet/joins-at-once.ts'
 import { knownEverywhere } from './fleet/known-everywhere.ts'
+import { listsHonest } from './fleet/lists-honest.ts'
 import { lockHeldThroughBoot } from './locks/lock-held-through-boot.ts'
 import { limitKept } from './locks/limit-kept.ts'
 import { locksDrain } from './locks/locks-drain.ts'
@@ -177,6 +178,7 @@ export const invariants: readonly Invariant[] = [
   acknowledgedKept,
   metadataKept,
   knownEverywhere,
+  listsHonest,
   replicasAvailable,
   oneLeader,
   comesUp,

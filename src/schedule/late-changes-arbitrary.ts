@@ -18,6 +18,7 @@ import {
   outOfTheBlue,
 } from './late-units-arbitrary.ts'
 import { diskInDoubt, failsAfterOthers, powerFailsAgain, replacedAfterFallback } from './late-updates-arbitrary.ts'
+import { looked } from './looks-arbitrary.ts'
 import { movedAndBack } from './other-channel-arbitrary.ts'
 import { delayed } from './releases-arbitrary.ts'
 import type { Schedule, Step } from './schedule.ts'
@@ -86,6 +87,7 @@ const STORIES: readonly (readonly [Story, Share])[] = [
   [backAsGivenUp, oneIn(8, 64, 1)],
   [outOfTheBlue, oneIn(8, 64, 2)],
   [takenBackAtOnce, oneIn(8, 64, 3)],
+  [looked, oneIn(4, 65)],
   [relabelled, oneIn(16, 64, 4)],
   [(schedule, chance) => wrongClocks(schedule, scattered(chance + 63)), oneIn(8, 62)],
 ]

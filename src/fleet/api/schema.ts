@@ -32,7 +32,7 @@ components.add(unitSchema, { id: 'Unit' })
 
 const nextPageToken = z.string().exactOptional().describe('There is a next page: ask for it with this token.')
 
-const unitPageSchema = z
+export const unitPageSchema = z
   .object({ nextPageToken, units: z.array(unitSchema).exactOptional() })
   .describe('By name. An empty page is {}.')
 components.add(unitPageSchema, { id: 'UnitPage' })
@@ -49,7 +49,7 @@ const unitStateSchema = z
   .describe('What one machine reports of one unit.')
 components.add(unitStateSchema, { id: 'UnitState' })
 
-const unitStatePageSchema = z
+export const unitStatePageSchema = z
   .object({ nextPageToken, states: z.array(unitStateSchema).exactOptional() })
   .describe('By unit, then by machine.')
 components.add(unitStatePageSchema, { id: 'UnitStatePage' })
@@ -61,7 +61,7 @@ const machineSchema = z.object({
 })
 components.add(machineSchema, { id: 'Machine' })
 
-const machinePageSchema = z
+export const machinePageSchema = z
   .object({ machines: z.array(machineSchema).exactOptional(), nextPageToken })
   .describe('By id.')
 components.add(machinePageSchema, { id: 'MachinePage' })

@@ -113,13 +113,14 @@ class Stored {
 
   /** Undefined: nobody can read it. */
   get state(): UnitState | undefined {
-    if (!this.#isRead) this.#state = read(this.#event, this.#unit, this.#machine)
+    if (!this.#isRead) this.#state = stateIn(this.#event, this.#unit, this.#machine)
     this.#isRead = true
     return this.#state
   }
 }
 
-function read({ key, value }: EventOf<'store.put'>, unit: string, machine: MachineId): UnitState | undefined {
+/** Undefined: nobody can read it. */
+export function stateIn({ key, value }: EventOf<'store.put'>, unit: string, machine: MachineId): UnitState | undefined {
   try {
     return decodeUnitState(key, unit, machine, value)
   } catch {

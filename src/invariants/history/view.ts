@@ -85,6 +85,9 @@ export interface SetKey {
   readonly value: string | null
 }
 
+/** One of fleet's lists, as fleetctl calls them. */
+export type ListOf = 'units' | 'unit-files' | 'machines'
+
 /** What whoever wrote the schedule said of its units and releases. */
 export interface Expected {
   /** The unit that a step is to start, by the step's number. */
@@ -95,7 +98,7 @@ export interface Expected {
   readonly sound: ReadonlySet<string>
   /** Releases that nobody whom machines trust has signed. */
   readonly untrusted: ReadonlySet<string>
-  /** The machine that is asked for a change of a unit, by the step's number. */
+  /** The machine that is asked for a change of a unit or for a list, by the step's number. */
   readonly asked: ReadonlyMap<number, MachineId>
   /** What a step asks a unit to become, by the step's number. */
   readonly states: ReadonlyMap<number, WantedState>
@@ -103,6 +106,8 @@ export interface Expected {
   readonly files: ReadonlyMap<number, BroughtFile>
   /** The metadata that operators set, by the step's number. */
   readonly metadata: ReadonlyMap<number, SetKey>
+  /** The lists that operators ask for, by the step's number. */
+  readonly lists: ReadonlyMap<number, ListOf>
   /** What operators ask of the update server, by the step's number. */
   readonly releases: ReadonlyMap<number, AskedOfReleases>
   /** What operators ask of reboot locks, by the step's number. */
@@ -124,6 +129,7 @@ const NOTHING_EXPECTED: Expected = {
   states: new Map(),
   files: new Map(),
   metadata: new Map(),
+  lists: new Map(),
   releases: new Map(),
   locks: new Map(),
   hungServers: new Map(),
