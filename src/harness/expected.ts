@@ -49,6 +49,7 @@ function askedOfLock(step: Step, topology: Topology): AskedOfLock | undefined {
   if (step.do !== 'unlock') return undefined
   return {
     group: machineOf(topology, step.machine)?.group ?? '',
+    machine: step.machine,
     isDone: ({ holders }) => !holders.includes(step.machine),
   }
 }

@@ -55,6 +55,8 @@ export interface AskedOfReleases {
 /** What an operator asks of the reboot lock of a group. */
 export interface AskedOfLock {
   readonly group: string
+  /** The group is that of this machine when the run began. Absent: it was named. */
+  readonly machine?: MachineId
   readonly isDone: (semaphore: Semaphore) => boolean
 }
 
