@@ -11,6 +11,7 @@ import type { UnitName } from '../unit.ts'
 import { askForClaim } from './claiming.ts'
 import type { Current } from './current.ts'
 import { isLoaded } from './files.ts'
+import { NO_CLAIM, whyNoFileYet } from './may-start.ts'
 import type { AgentMemory } from './memory.ts'
 
 /** What is wanted, with the machine's units whose target state cannot be read as loaded ones: systemd starts them for others all the same. */
@@ -41,7 +42,7 @@ export function withCalled(
   return { ...wanted, units }
 }
 
-/** Begins to ask for the claims of those whose files are there. */
+/** Begins to ask for the claims of those whose files are there, or wait for that. */
 export function* claimCalled(
   parts: FleetParts,
   memory: AgentMemory,
@@ -54,6 +55,7 @@ export function* claimCalled(
     const target = wanted.units.get(name)
     if (!target || target.unit.requirements.global || memory.claims.has(name)) continue
     const unit = here.find((each) => each.name === name)
-    if (isLoaded(memory, unit, target.unit.hash)) yield* askForClaim(parts, memory, target, snapshot)
+    const isDue = unit ? isLoaded(memory, unit, target.unit.hash) : whyNoFileYet(target.unit, memory, here) === NO_CLAIM
+    if (isDue) yield* askForClaim(parts, memory, target, snapshot)
   }
 }

@@ -87,6 +87,11 @@ export function* giveBackClaims(
       const mayRun = target?.targetState === 'launched' || (target !== undefined && called.has(name))
       const stays = mayRun && isLoaded(memory, here, target.unit.hash)
       if (stays && (held === undefined || held.hash === target.unit.hash)) continue
+      // what the failure of another unit has started shows a moment later
+      if (parts.manager.isStarting?.(name)) {
+        memory.retryNeeded = true
+        continue
+      }
     }
     const what = `unclaim ${name}`
     if (!memory.attempts.may(what, yield* now(), snapshot)) {

@@ -3,7 +3,7 @@
 import { conflictBetween } from '../x-fleet/conflicts.ts'
 import { requirementsOf } from '../x-fleet/index.ts'
 import type { ManagedUnit } from '../manager/manager.ts'
-import { startedBy, tiesOf } from '../placement/ties.ts'
+import { startedBy } from '../placement/ties.ts'
 import type { Unit, UnitName } from '../unit.ts'
 import { isAtRest } from './current.ts'
 import { hashHere, isLoaded } from './files.ts'
@@ -49,10 +49,17 @@ export function whyNotYet(unit: Unit, memory: AgentMemory, context: StartContext
 /** The one reason that the agent can do something about: it asks for the claim. */
 export const NO_CLAIM = 'its claim is not held'
 
-/** Whether its file has to wait: a unit that runs here, as a timer, could start it beside one that it conflicts with. */
-export const wouldRunTooSoon = (unit: Unit, units: readonly ManagedUnit[], memory: AgentMemory): boolean =>
-  obstacleTo(unit, units, memory) !== undefined &&
-  units.some((other) => !isAtRest(other) && tiesOf(other).starts.length > 0)
+/**
+ * Why the file of a unit may not be put there yet; undefined: it may. A unit that runs here could have it started at any moment, as a
+ * timer or a failure does: then all must be ready for that before.
+ */
+export function whyNoFileYet(unit: Unit, memory: AgentMemory, units: readonly ManagedUnit[]): string | undefined {
+  const here = (name: UnitName) => (name === unit.name ? unit : units.find((other) => other.name === name))
+  if (!units.some((other) => !isAtRest(other) && startedBy(other, here).has(unit.name))) return undefined
+  const obstacle = obstacleTo(unit, units, memory)
+  if (obstacle) return `it conflicts with ${obstacle.name}, which has not stopped yet`
+  return unit.requirements.global || memory.claims.get(unit.name)?.hash === unit.hash ? undefined : NO_CLAIM
+}
 
 const obstacleTo = (unit: Unit, units: readonly ManagedUnit[], memory: AgentMemory): ManagedUnit | undefined =>
   units.find((other) => isInTheWay(unit, other, memory))

@@ -10,7 +10,7 @@ import { serialiseUnitFile } from '../unit-file/serialise.ts'
 import { askForClaim } from './claiming.ts'
 import { taskFailed } from './failed.ts'
 import { tellFence } from './fence.ts'
-import { NO_CLAIM, wouldRunTooSoon } from './may-start.ts'
+import { NO_CLAIM, whyNoFileYet } from './may-start.ts'
 import type { AgentMemory } from './memory.ts'
 import type { AgentRules } from './rules.ts'
 import { type AgentTask, type UnitTask, WHY } from './tasks.ts'
@@ -90,10 +90,16 @@ const OPERATIONS: { readonly [Kind in UnitTask['kind']]: Operation<Kind> } = {
     return outcome
   },
 
-  *load({ manager }, memory, _rules, { name, wanted }) {
+  *load(parts, memory, _rules, { name, wanted }, snapshot) {
+    const { manager } = parts
     const units = manager.units()
-    if (units.some((unit) => unit.name === name) || wouldRunTooSoon(wanted.unit, units, memory)) {
-      memory.retryNeeded = true // the old one has not gone yet, or a rival
+    const notYet = units.some((unit) => unit.name === name)
+      ? 'the old one has not gone yet'
+      : whyNoFileYet(wanted.unit, memory, units)
+    if (notYet !== undefined) {
+      // that of a unit which is only to be loaded: see called.ts
+      if (notYet === NO_CLAIM && wanted.targetState === 'launched') yield* askForClaim(parts, memory, wanted, snapshot)
+      memory.retryNeeded = true
       return undefined
     }
     const outcome = yield* manager.load(name, serialiseUnitFile(wanted.unit.options))

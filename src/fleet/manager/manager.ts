@@ -40,6 +40,8 @@ export type Until = () => number
 export interface UnitManager {
   /** The units whose files lie on the machine, in the order of their names. */
   readonly units: () => readonly ManagedUnit[]
+  /** Whether a start of the unit is ordered, by whomever, and not over: `units` may not show it yet. Absent: nobody can tell. */
+  readonly isStarting?: (name: UnitName) => boolean
   /** A mailbox that holds one message whenever a unit has changed since it was last emptied; it may be one's own. */
   readonly subscribe: (mailbox?: Mailbox<'changed'>) => Mailbox<'changed'>
   /** Puts a unit's file there, in place of an old one. It counts from the next `reload` on. */

@@ -62,6 +62,10 @@ class Manager implements RunningManager {
     return this.#shown
   }
 
+  isStarting(name: UnitName): boolean {
+    return this.#jobs.isToStart(name) || this.#units.get(name)?.run.starting === true
+  }
+
   subscribe(mailbox = new Mailbox<'changed'>()): Mailbox<'changed'> {
     this.#subscribers.push(mailbox)
     return mailbox

@@ -42,6 +42,12 @@ export class Jobs {
     return this.#links.units.has(unit)
   }
 
+  /** Whether a job will start it, perhaps only after others. */
+  isToStart(unit: UnitName): boolean {
+    const kind = this.#jobs.get(unit)?.kind
+    return kind === 'start' || kind === 'restart'
+  }
+
   /** Starts a unit, and the units that it requires or wants. */
   *start(name: UnitName): Program<Outcome<void>> {
     if (this.isNamed(name)) {
