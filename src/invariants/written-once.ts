@@ -19,7 +19,8 @@ export const writtenOnce: Invariant = {
   cases: 'write',
   judge(view) {
     const { callTimeoutMs } = view.tuning
-    const asked = new Timeline(eventsOf(view, 'step.applied'), ({ at }) => at)
+    const changes = eventsOf(view, 'step.applied').filter(({ step }) => !view.expected.lists.has(step))
+    const asked = new Timeline(changes, ({ at }) => at)
     const known = new Map<string, { readonly event: EventOf<'store.put'>; readonly again: number }>()
     for (const event of view.writes) {
       if (event.kind === 'store.deleted') {

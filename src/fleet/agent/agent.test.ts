@@ -148,6 +148,18 @@ describe('one machine', () => {
     }
   })
 
+  test.each(['launched', 'bogus'])('a file that a running unit could start comes, where that one is %s', (state) => {
+    const t = alone()
+    t.create('b.service', 'launched', `[Unit]\nOnFailure=${UNIT}\n${fileOf('b', 'Global=true\n')}`)
+    t.store(jobKey('b.service', 'target-state'), state)
+    t.create(UNIT, 'loaded')
+    t.schedule(UNIT, 'm0')
+    t.pass(2000)
+    expect(t.manager.unit(UNIT)).toBeDefined()
+    const told = t.m0.told.filter(({ kind }) => kind.includes('claimed')).map(({ kind }) => kind)
+    expect(told).toEqual(state === 'launched' ? ['unit.claimed'] : [])
+  })
+
   test('what cannot be read is left as it is', () => {
     const t = withUnit()
     t.store(jobKey(UNIT, 'target-state'), 'bogus')

@@ -55,7 +55,9 @@ export function* claimCalled(
     const target = wanted.units.get(name)
     if (!target || target.unit.requirements.global || memory.claims.has(name)) continue
     const unit = here.find((each) => each.name === name)
-    const isDue = unit ? isLoaded(memory, unit, target.unit.hash) : whyNoFileYet(target.unit, memory, here) === NO_CLAIM
+    const isDue = unit
+      ? isLoaded(memory, unit, target.unit.hash)
+      : whyNoFileYet(target.unit, memory, here, snapshot) === NO_CLAIM
     if (isDue) yield* askForClaim(parts, memory, target, snapshot)
   }
 }

@@ -85,7 +85,8 @@ export function* giveBackClaims(
       if (awaited.has(name) || (here && !isAtRest(here))) continue
       const target = wanted.units.get(name)
       const mayRun = target?.targetState === 'launched' || (target !== undefined && called.has(name))
-      const stays = mayRun && isLoaded(memory, here, target.unit.hash)
+      // its file may have waited for the claim
+      const stays = mayRun && (here === undefined ? held !== undefined : isLoaded(memory, here, target.unit.hash))
       if (stays && (held === undefined || held.hash === target.unit.hash)) continue
       // what the failure of another unit has started shows a moment later
       if (parts.manager.isStarting?.(name)) {

@@ -4,6 +4,7 @@ import { conflictBetween } from '../x-fleet/conflicts.ts'
 import { requirementsOf } from '../x-fleet/index.ts'
 import type { ManagedUnit } from '../manager/manager.ts'
 import { startedBy } from '../placement/ties.ts'
+import type { Snapshot } from '../snapshot.ts'
 import type { Unit, UnitName } from '../unit.ts'
 import { isAtRest } from './current.ts'
 import { hashHere, isLoaded } from './files.ts'
@@ -53,9 +54,20 @@ export const NO_CLAIM = 'its claim is not held'
  * Why the file of a unit may not be put there yet; undefined: it may. A unit that runs here could have it started at any moment, as a
  * timer or a failure does: then all must be ready for that before.
  */
-export function whyNoFileYet(unit: Unit, memory: AgentMemory, units: readonly ManagedUnit[]): string | undefined {
+export function whyNoFileYet(
+  unit: Unit,
+  memory: AgentMemory,
+  units: readonly ManagedUnit[],
+  { jobs }: Snapshot,
+): string | undefined {
   const here = (name: UnitName) => (name === unit.name ? unit : units.find((other) => other.name === name))
-  if (!units.some((other) => !isAtRest(other) && startedBy(other, here).has(unit.name))) return undefined
+  // nobody gets claims for the sake of a unit whose record cannot be read, and it may stay so for ever
+  const isUnknown = ({ name }: ManagedUnit): boolean => {
+    const job = jobs.get(name)
+    return job !== undefined && (job.unit === undefined || job.targetState === undefined)
+  }
+  if (!units.some((other) => !isAtRest(other) && !isUnknown(other) && startedBy(other, here).has(unit.name)))
+    return undefined
   const obstacle = obstacleTo(unit, units, memory)
   if (obstacle) return `it conflicts with ${obstacle.name}, which has not stopped yet`
   return unit.requirements.global || memory.claims.get(unit.name)?.hash === unit.hash ? undefined : NO_CLAIM

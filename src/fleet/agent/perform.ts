@@ -95,7 +95,7 @@ const OPERATIONS: { readonly [Kind in UnitTask['kind']]: Operation<Kind> } = {
     const units = manager.units()
     const notYet = units.some((unit) => unit.name === name)
       ? 'the old one has not gone yet'
-      : whyNoFileYet(wanted.unit, memory, units)
+      : whyNoFileYet(wanted.unit, memory, units, snapshot)
     if (notYet !== undefined) {
       // that of a unit which is only to be loaded: see called.ts
       if (notYet === NO_CLAIM && wanted.targetState === 'launched') yield* askForClaim(parts, memory, wanted, snapshot)

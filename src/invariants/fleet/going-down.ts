@@ -31,6 +31,7 @@ export function isDisturbed(view: View, { machine, started }: Reboot, until: num
   const from = started.at - view.tuning.callTimeoutMs
   if (!isCalm(view, from - view.tuning.callTimeoutMs, from - 1)) return true
   return eventsAmong(view, ...MAY_DISTURB).some((event) => {
+    if (event.kind === 'step.applied' && view.expected.lists.has(event.step)) return false // it only looks
     // a fault takes hold a moment before it is told
     const at = event.kind === 'step.applied' ? event.at - CLOCK_SLACK_MS : event.at
     return event.at >= from && at < until && !('machine' in event && event.machine === machine)

@@ -32,8 +32,9 @@ export function listedIn(what: ListOf, detail: string): Listed | undefined {
     schema: z.ZodType<Page>,
     rowsOf: (page: Page) => readonly Row[],
   ): Listed | undefined => {
-    const { data } = schema.safeParse(bodyOf(detail))
-    return data && { what, rows: new Map(rowsOf(data)), isWhole: data.nextPageToken === undefined }
+    const page = bodyOf(detail) as Page // as it came, once it is checked: zod would drop a key `__proto__`
+    if (!schema.safeParse(page).success) return undefined
+    return { what, rows: new Map(rowsOf(page)), isWhole: page.nextPageToken === undefined }
   }
   switch (what) {
     case 'machines':
