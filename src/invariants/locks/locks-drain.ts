@@ -1,8 +1,9 @@
 import type { MachineId } from '../../history/event.ts'
 import { bootedWell } from '../history/booted-well.ts'
-import { machineOf } from '../../machine/topology.ts'
+import { machineOf, membersOf } from '../../machine/topology.ts'
 import { type Invariant, held, undecided, violated } from '../invariant.ts'
 import { clock } from '../history/clock.ts'
+import { hasQuorum } from '../history/quorum.ts'
 import { toleratedMs, settlingOf, UNSETTLED } from '../history/settling.ts'
 import type { Version } from '../history/view.ts'
 
@@ -41,6 +42,10 @@ export const locksDrain: Invariant = {
         }
         if (idleMs < toleratedMs(view)) {
           late ??= `${still}, but had only ${idleMs} ms to give it back`
+          continue
+        }
+        if (membersOf(view.topology).length > 0 && !hasQuorum(view)) {
+          late ??= `${still}, but the store has no majority to which it could give it back`
           continue
         }
         return violated({
