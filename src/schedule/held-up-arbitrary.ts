@@ -109,3 +109,25 @@ export function rebootedWhileHeldUp({ topology, tuning }: Schedule, chance: numb
     ...(other ? [{ when: back(laterMs + below(callTimeoutMs)), do: 'ask-reboot' as const, machine: other.id }] : []),
   ]
 }
+
+/**
+ * A machine loses power while its writes are held up, and they are made when it is back and knows nothing of them: it has asked for
+ * the lock, or for whatever else it was at.
+ * @param chance as above
+ */
+export function outlivesItsBoot({ topology, tuning }: Schedule, chance: number): readonly Step[] {
+  const below = numbersFrom(chance + 91)
+  const rebootable = reboots(topology)
+  const able = topology.machines.filter(({ id, spare }) => !spare && rebootable.includes(id))
+  const spec = able[below(able.length)]
+  if (spec === undefined || membersOf(topology).length === 0) return []
+  const { callTimeoutMs, goodAfterMs } = tuning
+  const { id: machine, bootMs = tuning.bootMs } = spec
+  const [at, forMs] = [below(2 * callTimeoutMs), Math.ceil(callTimeoutMs / 10)]
+  const lateMs = 2 * forMs + bootMs + goodAfterMs + below(2 * callTimeoutMs)
+  return [
+    { when: { at }, do: 'lose-answer', machine, calls: 'writes', applied: true, lateMs, forMs },
+    { when: { at }, do: 'ask-reboot', machine },
+    { when: { at: at + forMs - 1 }, do: 'power-cut', machine, forMs },
+  ]
+}

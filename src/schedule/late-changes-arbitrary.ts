@@ -8,7 +8,7 @@ import { spare, sparing } from '../actions/set-max.ts'
 import { hasFleet, membersOf } from '../machine/topology.ts'
 import { afterBadRelease } from './bad-release-arbitrary.ts'
 import { below, inTurn, oneOf, scattered } from './chance.ts'
-import { changedWhileHeldUp, rebootedWhileHeldUp, takenBackAtOnce } from './held-up-arbitrary.ts'
+import { changedWhileHeldUp, outlivesItsBoot, rebootedWhileHeldUp, takenBackAtOnce } from './held-up-arbitrary.ts'
 import {
   askedElsewhere,
   askedTogether,
@@ -87,6 +87,7 @@ const STORIES: readonly (readonly [Story, Share])[] = [
   [backAsGivenUp, oneIn(8, 64, 1)],
   [outOfTheBlue, oneIn(8, 64, 2)],
   [takenBackAtOnce, oneIn(8, 64, 3)],
+  [outlivesItsBoot, oneIn(16, 66)],
   [looked, oneIn(4, 65)],
   [relabelled, oneIn(16, 64, 4)],
   [(schedule, chance) => wrongClocks(schedule, scattered(chance + 63)), oneIn(8, 62)],
