@@ -13,6 +13,8 @@ import type { UnitPool } from './unit-pool.ts'
 export interface Answered {
   readonly outcome: 'ok' | 'fail' | 'unknown'
   readonly detail: string
+  /** The update server itself said no, for a reason of its own. Absent: it did not, or nobody can tell. */
+  readonly refused?: true
 }
 
 /** What a machine does some time after the operator has the answer. */

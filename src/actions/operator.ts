@@ -42,5 +42,6 @@ export function* administered(what: string, body: Json, tuning: Tuning): Program
   if (outcome.kind !== 'ok') return { outcome: outcome.kind, detail: outcome.reason }
   const { status, body: says } = outcome.value
   const detail = typeof says === 'string' ? says : JSON.stringify(says)
+  if (status >= 400 && status < 500) return { outcome: 'fail', detail, refused: true }
   return { outcome: status === 503 ? 'unknown' : status >= 400 ? 'fail' : 'ok', detail }
 }

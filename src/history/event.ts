@@ -166,6 +166,8 @@ export type ConductorFact =
       readonly does: string
       readonly outcome: 'ok' | 'fail' | 'unknown'
       readonly detail: string
+      /** The update server itself said no, for a reason of its own. */
+      readonly refused?: true | undefined
     }
   /** Everything that was asked for is done, and nothing is under way. */
   | { readonly kind: 'quiet' }

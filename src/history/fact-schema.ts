@@ -155,6 +155,7 @@ export const factSchema: z.ZodType<Fact> = z.discriminatedUnion('kind', [
     ...step,
     outcome: z.enum(['ok', 'fail', 'unknown']),
     detail: z.string(),
+    refused: z.literal(true).optional(),
   }),
   z.looseObject({ kind: z.literal('quiet') }),
   z.looseObject({

@@ -10,11 +10,12 @@ export class Desk {
   readonly story = new Story()
   readonly #steps: Step[] = []
 
-  ask(step: Step, outcome: 'ok' | 'fail' | 'unknown', meanwhile: (story: Story) => void = () => {}): this {
+  ask(step: Step, outcome: 'ok' | 'fail' | 'unknown' | 'refused', meanwhile: (story: Story) => void = () => {}): this {
     const about = { step: this.#steps.push(step), does: `${step.do} it` }
     this.story.say('conductor', { kind: 'step.applied', ...about })
+    const how = outcome === 'refused' ? ({ outcome: 'fail', refused: true } as const) : { outcome }
     meanwhile(this.story)
-    this.story.say('conductor', { kind: 'operator.answered', ...about, outcome, detail: 'No.' })
+    this.story.say('conductor', { kind: 'operator.answered', ...about, ...how, detail: 'No.' })
     this.story.wait(1_000)
     return this
   }

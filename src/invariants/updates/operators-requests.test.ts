@@ -130,6 +130,11 @@ describe('releases-accepted', () => {
     expect(says(judgement, 'releases-accepted')).toMatch(/^The request to promote it was refused at .*: No\.$/)
   })
 
+  test("is violated by the server's own no to it, whatever disturbs the cluster", () => {
+    const without = published().then((story) => story.say('store', { kind: 'store.quorum', has: false }))
+    expect(violatedBy(without.ask(PROMOTE, 'refused').judged())).toEqual(['releases-accepted'])
+  })
+
   test('says nothing of one that is out of order, or that a fault may have disturbed', () => {
     expect(violatedBy(new Desk().ask(PROMOTE, 'fail').judged())).toEqual([])
     const without = published().then((story) => story.say('store', { kind: 'store.quorum', has: false }))

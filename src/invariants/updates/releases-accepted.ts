@@ -24,7 +24,7 @@ export const releasesAccepted: Invariant = {
     }),
 }
 
-/** The answers to requests that were in order, and that nothing disturbed. */
+/** The answers to requests that were in order, and that nothing disturbed. A server that cannot tell has no reason to refuse. */
 function* dueOf(view: View): Generator<EventOf<'operator.answered'>> {
   for (const { asked, applied, answered } of requestsOf(view)) {
     if (answered === undefined) continue
@@ -33,6 +33,7 @@ function* dueOf(view: View): Generator<EventOf<'operator.answered'>> {
     const meanwhile = versions.filter(({ event }) => event && event.at >= from && event.at <= until).length
     if (meanwhile > (answered.outcome === 'fail' ? 0 : 1)) continue
     const catalogue = versions.findLast(({ event }) => (event?.at ?? 0) < from || event === undefined)?.catalogue
-    if (catalogue && asked.isInOrder(catalogue) && isCalm(view, applied.at, answered.at)) yield answered
+    if (!catalogue || !asked.isInOrder(catalogue)) continue
+    if (answered.refused === true || isCalm(view, applied.at, answered.at)) yield answered
   }
 }
