@@ -52,8 +52,10 @@ const FIRST = 2 ** 31
 /** One for all programs of a boot or a server, since it numbers their attempts. */
 export class OwnLockWrites {
   readonly #machine: MachineId | undefined
-  /** The documents that were read of each key, by revision; the newest is the last. */
+  /** The documents that were read of each key, by revision. */
   readonly #read = new Map<string, Map<number, string>>()
+  /** The revision of each key that was read last. */
+  readonly #lastRead = new Map<string, number>()
   /** Groups of which it has recorded an attempt itself, whose write comes next. */
   readonly #told = new Set<string>()
   #next = FIRST
@@ -142,7 +144,7 @@ export class OwnLockWrites {
     const after = decodeIfSound(each.value)
     if (!after) return []
     const read = this.#read.get(each.key)
-    let base = [...(read?.keys() ?? [])].at(-1) ?? 0
+    let base = this.#lastRead.get(each.key) ?? 0
     let value: string | undefined
     for (const { key, relation, target, operand } of compares) {
       if (key !== each.key || relation !== '=') continue
@@ -164,7 +166,7 @@ export class OwnLockWrites {
       if (groupOfKey(key) === undefined) continue
       const read = this.#read.get(key) ?? new Map<number, string>()
       this.#read.set(key, read)
-      read.delete(modRevision) // the newest is the last
+      this.#lastRead.set(key, modRevision)
       read.set(modRevision, value)
     }
   }
