@@ -58,6 +58,7 @@ export function windowEdges({ machines }: Topology, startsAt: string | undefined
     const window = windowOf(machine)
     for (let at = begins; window !== undefined && at < ends;) {
       const { from, to } = openAround(window, at)
+      if (to < at) break // the windows of the lock are on trial too: a mistake in them must not keep a hunt from drawing
       edges.add(from).add(to)
       at = to + 1
     }
