@@ -27,8 +27,8 @@ export const filesBeforeStarts: Invariant = {
 }
 
 /**
- * Whether systemd missed a file that was to be there ever since the unit was, as far as the machine can have heard. Of the unit's end
- * it may not have heard yet.
+ * Whether systemd missed a file that was to be there whenever the unit was, as far as the machine can have heard. That the unit has
+ * gone, or has come again, it may not have heard yet.
  */
 function isForWantOfFile(view: View, { at, unit, machine, why }: EventOf<'unit.task-failed'>): boolean {
   const missing = /(\S+) not found\.$/.exec(why)?.[1]
@@ -37,10 +37,9 @@ function isForWantOfFile(view: View, { at, unit, machine, why }: EventOf<'unit.t
   let wasThere = false
   for (const { snapshot } of versionsDuring(view, heardSince(view, at), at).backwards()) {
     const { units } = desiredOn(snapshot, machine)
-    if (units.has(unit)) {
-      if (!units.has(missing)) return false
-      wasThere = true
-    } else if (wasThere) return true
+    if (!units.has(unit)) continue
+    if (!units.has(missing)) return false
+    wasThere = true
   }
   return wasThere
 }
