@@ -15,6 +15,7 @@ import {
   backAsGivenUp,
   forgotten,
   leavesUnheard,
+  lostAfterAll,
   outOfTheBlue,
 } from './late-units-arbitrary.ts'
 import { diskInDoubt, failsAfterOthers, powerFailsAgain, replacedAfterFallback } from './late-updates-arbitrary.ts'
@@ -88,6 +89,7 @@ const STORIES: readonly (readonly [Story, Share])[] = [
   [outOfTheBlue, oneIn(8, 64, 2)],
   [takenBackAtOnce, oneIn(8, 64, 3)],
   [outlivesItsBoot, oneIn(16, 66)],
+  [lostAfterAll, oneIn(16, 67)],
   [looked, oneIn(4, 65)],
   [relabelled, oneIn(16, 64, 4)],
   [(schedule, chance) => wrongClocks(schedule, scattered(chance + 63)), oneIn(8, 62)],

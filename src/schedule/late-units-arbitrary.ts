@@ -77,6 +77,22 @@ export function backAsGivenUp(schedule: Schedule, chance: number): readonly Step
   ]
 }
 
+/** A machine that is failing: it loses power, comes back without having left, and a while later is gone for good. */
+export function lostAfterAll(schedule: Schedule, chance: number): readonly Step[] {
+  const { topology, tuning } = schedule
+  const { callTimeoutMs, bootMs } = tuning
+  const members = membersOf(topology)
+  const spared = firstFleetOf(topology).filter((id) => members.length > 2 || !members.includes(id))
+  const machine = oneOf(busiest(spared, schedule), chance, 92)
+  if (machine === undefined || spared.length < 2) return []
+  const at = 2 * callTimeoutMs + below(2 * callTimeoutMs, chance, 93)
+  const forMs = 1 + below(Math.ceil(callTimeoutMs / 4), chance, 94)
+  return [
+    { when: { at }, do: 'power-cut', machine, forMs },
+    { when: { at: at + forMs + bootMs + below(4 * callTimeoutMs, chance, 95) }, do: 'power-cut', machine },
+  ]
+}
+
 /**
  * One short fault when all else is over and the units have run for a lease. What a cluster has to ride out is judged only where it was
  * well before, and most schedules never leave it alone for so long.
