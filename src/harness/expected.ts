@@ -10,6 +10,7 @@ import type { Schedule, Step } from '../schedule/schedule.ts'
 import { type Behaviour, SOUND, UNTRUSTED } from '../worlds/world.ts'
 import { askedOfReleases } from './asked-of-releases.ts'
 import { givenConfs } from './given-confs.ts'
+import { listedIn } from './listed.ts'
 
 export function expectedOf({ topology, steps, expect }: Schedule): Expected {
   return {
@@ -25,7 +26,9 @@ export function expectedOf({ topology, steps, expect }: Schedule): Expected {
       'unit' in step && 'file' in step && step.file !== undefined ? broughtFile(step.unit, step.file) : undefined,
     ),
     metadata: byNumber(steps, (step) => (step.do === 'set-metadata' ? step : undefined)),
-    lists: byNumber(steps, (step) => (step.do === 'list' ? step.what : undefined)),
+    lists: byNumber(steps, (step) =>
+      step.do === 'list' ? (detail: string) => listedIn(step.what, detail) : undefined,
+    ),
     releases: byNumber(steps, askedOfReleases),
     locks: byNumber(steps, (step) => askedOfLock(step, topology)),
     hungServers: byNumber(steps, hungServer),

@@ -1,8 +1,5 @@
-// The rows of fleet's lists in words, twice: as an answer of the API has them, and as the registry allows for them. See
-// lists-honest.ts.
+// The rows of fleet's lists in words, and which of them the registry allows for. A part of lists-honest.ts.
 
-import type { z } from 'zod'
-import { machinePageSchema, unitPageSchema, unitStatePageSchema } from '../../fleet/api/schema.ts'
 import type { UnitState } from '../../fleet/registry/codecs.ts'
 import { STATES } from '../../fleet/registry/keys.ts'
 import { parseKey } from '../../fleet/registry/parse-key.ts'
@@ -13,67 +10,20 @@ import type { ListOf, View } from '../history/view.ts'
 import { registryAsOf, registryDuring } from './registry-history.ts'
 import { stateIn } from './unit-records.ts'
 
-export interface Listed {
-  readonly what: ListOf
-  /** By what each is about. */
-  readonly rows: ReadonlyMap<string, string>
-  /** No page follows. */
-  readonly isWhole: boolean
-}
-
 /** Each row that was true at some moment, by what it is about. Undefined: for a moment there was none. */
 export type Possible = ReadonlyMap<string, ReadonlySet<string | undefined>>
 
-type Row = readonly [subject: string, words: string]
+export const placeOf = (unit: string, machine: string): string => `${unit} on ${machine}`
 
-/** @param detail of an answer: its status, and its body. Undefined: that is no such list. */
-export function listedIn(what: ListOf, detail: string): Listed | undefined {
-  const of = <Page extends { readonly nextPageToken?: string }>(
-    schema: z.ZodType<Page>,
-    rowsOf: (page: Page) => readonly Row[],
-  ): Listed | undefined => {
-    const page = bodyOf(detail) as Page // as it came, once it is checked: zod would drop a key `__proto__`
-    if (!schema.safeParse(page).success) return undefined
-    return { what, rows: new Map(rowsOf(page)), isWhole: page.nextPageToken === undefined }
-  }
-  switch (what) {
-    case 'machines':
-      return of(machinePageSchema, ({ machines = [] }) =>
-        machines.map(({ id, metadata = {} }) => [id, ofMachine(Object.entries(metadata))]),
-      )
-    case 'unit-files':
-      return of(unitPageSchema, ({ units = [] }) =>
-        units.map((unit) => [unit.name, ofFile(unit.currentState, unit.desiredState, unit.machineID)]),
-      )
-    case 'units':
-      return of(unitStatePageSchema, ({ states = [] }) =>
-        states.map(({ name, machineID, hash, systemdLoadState, systemdActiveState, systemdSubState }) => [
-          placeOf(name, machineID),
-          ofState({ hash, load: systemdLoadState, active: systemdActiveState, sub: systemdSubState }),
-        ]),
-      )
-  }
-}
-
-function bodyOf(detail: string): unknown {
-  try {
-    return JSON.parse(detail.replace(/^\d{3}: /, ''))
-  } catch {
-    return undefined
-  }
-}
-
-const placeOf = (unit: string, machine: string): string => `${unit} on ${machine}`
-
-function ofMachine(metadata: Iterable<readonly [string, string]>): string {
+export function ofMachine(metadata: Iterable<readonly [string, string]>): string {
   const pairs = Array.from(metadata, ([key, value]) => `${key}=${value}`).toSorted()
   return pairs.length === 0 ? 'there without metadata' : `there with ${pairs.join(' ')}`
 }
 
-const ofFile = (current = 'without a state', desired = 'nobody knows what', machine?: string): string =>
+export const ofFile = (current = 'without a state', desired = 'nobody knows what', machine?: string): string =>
   `${current}${machine === undefined ? '' : ` on ${machine}`} and to be ${desired}`
 
-const ofState = ({ load, active, sub, hash }: Pick<UnitState, 'load' | 'active' | 'sub' | 'hash'>): string =>
+export const ofState = ({ load, active, sub, hash }: Pick<UnitState, 'load' | 'active' | 'sub' | 'hash'>): string =>
   `${load} and ${active} (${sub}) from file ${hash.slice(0, 7)}`
 
 /** What a list may show that was read between two instants. */

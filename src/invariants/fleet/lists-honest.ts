@@ -3,9 +3,9 @@ import { appliedOf } from '../history/applied.ts'
 import { clock } from '../history/clock.ts'
 import { CLOCK_SLACK_MS, heardBy } from '../history/clock-slack.ts'
 import { eventsOf } from '../history/kinds.ts'
-import type { View } from '../history/view.ts'
+import type { Listed, View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
-import { type Listed, listedIn, type Possible, possibleDuring } from './list-rows.ts'
+import { type Possible, possibleDuring } from './list-rows.ts'
 
 interface Listing {
   readonly asked: EventOf<'step.applied'>
@@ -34,8 +34,8 @@ export const listsHonest: Invariant = {
 function* listingsIn(view: View): Generator<Listing> {
   if (view.expected.lists.size === 0) return
   for (const answered of eventsOf(view, 'operator.answered')) {
-    const [what, asked] = [view.expected.lists.get(answered.step), appliedOf(view).get(answered.step)]
-    const listed = what && answered.outcome === 'ok' ? listedIn(what, answered.detail) : undefined
+    const [read, asked] = [view.expected.lists.get(answered.step), appliedOf(view).get(answered.step)]
+    const listed = answered.outcome === 'ok' ? read?.(answered.detail) : undefined
     if (asked && listed) yield { asked, answered, listed }
   }
 }

@@ -90,6 +90,14 @@ export interface SetKey {
 /** One of fleet's lists, as fleetctl calls them. */
 export type ListOf = 'units' | 'unit-files' | 'machines'
 
+export interface Listed {
+  readonly what: ListOf
+  /** By what each is about. */
+  readonly rows: ReadonlyMap<string, string>
+  /** No page follows. */
+  readonly isWhole: boolean
+}
+
 /** What whoever wrote the schedule said of its units and releases. */
 export interface Expected {
   /** The unit that a step is to start, by the step's number. */
@@ -108,8 +116,8 @@ export interface Expected {
   readonly files: ReadonlyMap<number, BroughtFile>
   /** The metadata that operators set, by the step's number. */
   readonly metadata: ReadonlyMap<number, SetKey>
-  /** The lists that operators ask for, by the step's number. */
-  readonly lists: ReadonlyMap<number, ListOf>
+  /** Reads the answer to a step that asks for a list, by the step's number. Undefined: that is no such list. */
+  readonly lists: ReadonlyMap<number, (detail: string) => Listed | undefined>
   /** What operators ask of the update server, by the step's number. */
   readonly releases: ReadonlyMap<number, AskedOfReleases>
   /** What operators ask of reboot locks, by the step's number. */
