@@ -36,7 +36,7 @@ export const fleetSettles: Invariant = {
       const [why, since] = oldest
       const lostAt = ({ at }: Event) => lostBy(gone, at)
       const so = (at: number): string => `${why}, and that has been so since ${clock(at)}`
-      const atLeastMs = toleratedMs(view)
+      const atLeastMs = Math.max(toleratedMs(view), givenUpWithinMs(view, gone))
       if (judged.at - since >= atLeastMs) {
         const begun = eventSince(view, (state, event) => [...state.pendingWork(lostAt(event))].includes(why)) ?? judged
         return violated({ says: `${so(begun.at)}.`, at: judged.at, events: [begun.id] })
@@ -47,6 +47,12 @@ export const fleetSettles: Invariant = {
       const says = `${so(since)}; units had not come to rest once since the last fault was mended at ${clock(settle.at)}.`
       return violated({ says, at: judged.at, events: [begun.id] })
     }),
+}
+
+/** A machine that went without a word is waited for: two lifetimes of its session, and that of its term if it led. */
+function givenUpWithinMs({ tuning: { fleet, callTimeoutMs } }: View, gone: Gone): number {
+  if (fleet === undefined || ![...gone.values()].some((since) => since > 0)) return 0
+  return 1000 * (2 * fleet.ttlSeconds + fleet.engineTtlSeconds) + 2 * callTimeoutMs
 }
 
 /** How many units there were, but those that no machine will have, and templates, which are there for others. */
