@@ -40,7 +40,11 @@ test('each bug once, also where several machines share the schedules', async () 
     return huntedOf(await threads.outcome, threads.ended, given, ABOUT)
   }
   const alone = joinHunts([await of(job, 1)])
-  expect(alone.hunt.finds?.map(({ invariant }) => invariant)).toEqual(['reboot-in-window', 'lock-held-through-boot'])
+  expect(alone.hunt.finds?.map(({ invariant }) => invariant)).toEqual([
+    'reboot-in-window',
+    'lock-held-through-boot',
+    'locks-drain',
+  ])
   const shards = await Promise.all([1, 2].map((index) => of({ ...job, shard: { index, of: 2 } }, 1)))
   for (const other of [await of(job, 2), joinHunts(shards)]) expect(seen(other)).toEqual(seen(alone))
 })
