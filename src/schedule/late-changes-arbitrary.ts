@@ -61,6 +61,17 @@ const publishing =
   (chance, schedule) =>
     share(chance, schedule) && !quarter(3)(chance, schedule)
 
+/** Not beside `memberLost` and `leavesUnheard`: of a cluster that has lost its majority, or all workers, nothing can be said. */
+const losingNoOther =
+  (share: Share): Share =>
+  (chance, schedule) =>
+    share(chance, schedule) && !lots(3, 11)(chance, schedule) && !schedule.steps.some(losesOne)
+
+const losesOne = (step: Step): boolean =>
+  step.do === 'power-cut'
+    ? step.forMs === undefined
+    : ['replace-member', 'replace-machine', 'remove-machine'].includes(step.do)
+
 const STORIES: readonly (readonly [Story, Share])[] = [
   [joined, () => true],
   [lowered, quarter(0)],
@@ -89,7 +100,7 @@ const STORIES: readonly (readonly [Story, Share])[] = [
   [outOfTheBlue, oneIn(8, 64, 2)],
   [takenBackAtOnce, oneIn(8, 64, 3)],
   [outlivesItsBoot, oneIn(16, 66)],
-  [lostAfterAll, oneIn(16, 67)],
+  [lostAfterAll, losingNoOther(oneIn(16, 67))],
   [looked, oneIn(4, 65)],
   [relabelled, oneIn(16, 64, 4)],
   [(schedule, chance) => wrongClocks(schedule, scattered(chance + 63)), oneIn(8, 62)],
