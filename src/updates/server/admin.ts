@@ -23,6 +23,7 @@ export function* changeCatalogue(
   keys: Keys = keysOf(),
 ): Program<AdminAnswer> {
   let why = 'The catalogue changed meanwhile.'
+  let mayBeMade = false
   for (let tried = 0; tried < TRIES; tried++) {
     if (tried > 0) yield* sleep(yield* random(PAUSE_MS * tried))
     const read = yield* readCatalogue(keys)
@@ -31,6 +32,8 @@ export function* changeCatalogue(
       continue
     }
     const result = change(read.catalogue)
+    // what stands in its way may be its own write
+    if (result.kind === 'refused' && mayBeMade) return unavailable(`It is not known whether it was done: ${result.why}`)
     if (result.kind === 'refused') return { status: result.status, body: result.why }
     if (result.kind === 'already') return { status: 200, body: 'It was so already.' }
     const written = yield* txn({
@@ -40,6 +43,7 @@ export function* changeCatalogue(
     })
     if (written.kind === 'ok' && written.value.succeeded) return { status: 200, body: done }
     if (written.kind !== 'ok') why = written.reason
+    mayBeMade ||= written.kind === 'unknown'
   }
   return unavailable(why)
 }
