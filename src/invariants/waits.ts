@@ -7,7 +7,7 @@ import { type MachineSpec, majorityOf, membersOf, strategyOf } from '../machine/
 import { localTime, startOf } from '../machine/window.ts'
 import { bootedWell } from './history/booted-well.ts'
 import { inForce } from './history/configurations.ts'
-import { eventsAmong } from './history/kinds.ts'
+import { eventsAmong, eventsOf } from './history/kinds.ts'
 import { memoised } from './history/memo.ts'
 import { clock } from './history/clock.ts'
 import { hasQuorum } from './history/quorum.ts'
@@ -160,8 +160,17 @@ export const goneIn = memoised((view): ReadonlySet<MachineId> => {
 /** So many members are gone that the store never has a majority again. */
 function isStoreLost(view: View): boolean {
   const members = membersOf(view.topology)
-  const left = members.filter((member) => !goneIn(view).has(member))
+  const left = members.filter((member) => !goneIn(view).has(member) && !hasYetToJoin(view, member))
   return left.length < majorityOf(members.length)
+}
+
+/** The member of a machine that was built anew is none until a majority of the others takes it in. */
+function hasYetToJoin(view: View, member: MachineId): boolean {
+  const anew = eventsOf(view, 'machine.on').findLast(({ machine, disk }) => machine === member && disk === 'new')
+  if (anew === undefined) return false
+  return !eventsOf(view, 'store.member').some(
+    ({ machine, health, at }) => machine === member && health === 'up' && at >= anew.at,
+  )
 }
 
 /** A boot is good once the machine's member serves, and its fleet has joined. Neither can be where most members are gone for good. */
