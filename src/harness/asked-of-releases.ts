@@ -1,7 +1,7 @@
 // What the steps of operators ask of the catalogue of releases, as promises about it need to know: whether it shows that a step
 // was done, and whether it gives a reason to refuse it. The judge's own reading, not the update server's.
 
-import type { AskedOfReleases } from '../invariants/history/view.ts'
+import type { AskedOfReleases } from '../invariants/history/expected.ts'
 import type { Step } from '../schedule/schedule.ts'
 import {
   type Catalogue,

@@ -3,7 +3,7 @@
 import { UnitFileInvalid } from '../fleet/unit-file/parse.ts'
 import { serialiseUnitFile } from '../fleet/unit-file/serialise.ts'
 import { parseTypedUnitFile } from '../fleet/unit-file/typed.ts'
-import type { AskedOfLock, BroughtFile, Expected, WantedState } from '../invariants/history/view.ts'
+import type { AskedOfLock, BroughtFile, Expected, WantedState } from '../invariants/history/expected.ts'
 import { readByJudge } from '../invariants/rules/requirements.ts'
 import { FLEETLOCK_HOST, machineOf, type Topology, UPDATES_HOST } from '../machine/topology.ts'
 import type { Schedule, Step } from '../schedule/schedule.ts'

@@ -1,6 +1,6 @@
 // What the steps of operators configure machines with, as the judge reads it.
 
-import type { GivenConf } from '../invariants/history/view.ts'
+import type { GivenConf } from '../invariants/history/expected.ts'
 import { plainConf } from '../invariants/rules/plain-conf.ts'
 import type { Schedule, Step } from '../schedule/schedule.ts'
 

@@ -2,8 +2,8 @@
 
 import type { z } from 'zod'
 import { machinePageSchema, unitPageSchema, unitStatePageSchema } from '../fleet/api/schema.ts'
-import { ofFile, ofMachine, ofState, placeOf } from '../invariants/fleet/list-rows.ts'
-import type { Listed, ListOf } from '../invariants/history/view.ts'
+import { ofFile, ofMachine, ofState, unitOn } from '../invariants/fleet/list-rows.ts'
+import type { Listed, ListOf } from '../invariants/history/expected.ts'
 
 type Row = readonly [subject: string, words: string]
 
@@ -29,7 +29,7 @@ export function listedIn(what: ListOf, detail: string): Listed | undefined {
     case 'units':
       return of(unitStatePageSchema, ({ states = [] }) =>
         states.map(({ name, machineID, hash, systemdLoadState, systemdActiveState, systemdSubState }) => [
-          placeOf(name, machineID),
+          unitOn(name, machineID),
           ofState({ hash, load: systemdLoadState, active: systemdActiveState, sub: systemdSubState }),
         ]),
       )

@@ -6,7 +6,9 @@ import { eventsOf } from '../history/kinds.ts'
 import { clock } from '../history/clock.ts'
 import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
 import { fleetIdOf, unitOf, versionsDuring } from './registry-history.ts'
-import type { BroughtFile, View } from '../history/view.ts'
+import type { RegistryVersion } from './registry-version.ts'
+import type { BroughtFile } from '../history/expected.ts'
+import type { View } from '../history/view.ts'
 import { isWhatItSays } from '../rules/plain-file.ts'
 
 /**
@@ -26,14 +28,16 @@ export const askedFileRuns: Invariant = {
         const { at, id } = answered
         // A request reads the registry and writes it, and each may take as long as a call may.
         const during = versionsDuring(view, at - 3 * view.tuning.callTimeoutMs, at + CLOCK_SLACK_MS)
-        const had = Array.from(during, ({ snapshot }) => snapshot.jobs.get(unit)).filter((job) => {
-          const stored = job?.unit
+        const hasFile = ({ snapshot }: RegistryVersion): boolean => {
+          const stored = snapshot.jobs.get(unit)?.unit
           return stored?.hash === hash && (stored === undefined || isWhatItSays(stored, file))
-        })
+        }
         // both at once: the state is not for a file that somebody else has brought meanwhile
         const state = hash === undefined ? undefined : view.expected.states.get(answered.step)?.state
-        if (had.some((job) => state === undefined || job?.targetState === state)) return undefined
-        const what = had.length === 0 ? 'that file' : `that file as ${state}`
+        const hasState = ({ snapshot }: RegistryVersion): boolean =>
+          state === undefined || snapshot.jobs.get(unit)?.targetState === state
+        if (during.findLast((version) => hasState(version) && hasFile(version))) return undefined
+        const what = during.some(hasFile) ? `that file as ${state}` : 'that file'
         const says = `Whoever brought a file for ${unit} was told at ${clock(at)} that all is well, and the registry never had ${what}.`
         return { says, at, events: [id] }
       }),

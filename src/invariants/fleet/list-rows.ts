@@ -6,14 +6,15 @@ import { parseKey } from '../../fleet/registry/parse-key.ts'
 import type { Job, Snapshot } from '../../fleet/snapshot.ts'
 import { memoised } from '../history/memo.ts'
 import { Timeline } from '../history/timeline.ts'
-import type { ListOf, View } from '../history/view.ts'
+import type { ListOf } from '../history/expected.ts'
+import type { View } from '../history/view.ts'
 import { registryAsOf, registryDuring } from './registry-history.ts'
 import { stateIn } from './unit-records.ts'
 
 /** Each row that was true at some moment, by what it is about. Undefined: for a moment there was none. */
 export type Possible = ReadonlyMap<string, ReadonlySet<string | undefined>>
 
-export const placeOf = (unit: string, machine: string): string => `${unit} on ${machine}`
+export const unitOn = (unit: string, machine: string): string => `${unit} on ${machine}`
 
 export function ofMachine(metadata: Iterable<readonly [string, string]>): string {
   const pairs = Array.from(metadata, ([key, value]) => `${key}=${value}`).toSorted()
@@ -47,7 +48,7 @@ export function possibleDuring(view: View, what: ListOf, from: number, until: nu
     }
     const job = snapshot.jobs.get(subject)
     if (job === undefined) return [undefined]
-    const said = job.target === undefined ? [undefined] : reports(placeOf(subject, job.target))
+    const said = job.target === undefined ? [undefined] : reports(unitOn(subject, job.target))
     return said.map((state) => ofFile(currentOf(job, snapshot, state), job.targetState, job.target))
   }
   const before = registryAsOf(view, from) === undefined ? [undefined] : [] // nothing was there yet
@@ -79,7 +80,7 @@ const reportsOf = memoised((view): ReadonlyMap<string, Timeline<Report>> => {
     if (subject?.kind !== 'state') return []
     const { unit, machine } = subject
     const state = write.kind === 'store.put' ? stateIn(write, unit, machine) : undefined
-    return [{ place: placeOf(unit, machine), at: write.at, state }]
+    return [{ place: unitOn(unit, machine), at: write.at, state }]
   })
   const byPlace = Map.groupBy(reports, ({ place }) => place)
   return new Map(Array.from(byPlace, ([place, all]) => [place, new Timeline<Report>(all, ({ at }) => at)]))

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import type { ListOf } from '../history/view.ts'
+import type { ListOf } from '../history/expected.ts'
 import { about, breaks } from '../updates/update-story-fixture.ts'
 import { FleetStory } from './fleet-story-fixture.ts'
 

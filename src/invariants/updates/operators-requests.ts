@@ -3,7 +3,7 @@
 import type { EventOf } from '../../history/event.ts'
 import { eventsAmong } from '../history/kinds.ts'
 import { memoised } from '../history/memo.ts'
-import type { AskedOfReleases } from '../history/view.ts'
+import type { AskedOfReleases } from '../history/expected.ts'
 
 export interface OperatorsRequest {
   readonly asked: AskedOfReleases

@@ -1,0 +1,112 @@
+// What judges know of a schedule beside its history: what its steps ask for. harness/expected.ts works it out.
+
+import type { TargetState, Unit } from '../../fleet/unit.ts'
+import type { MachineId } from '../../history/event.ts'
+import type { Semaphore } from '../../locksmith/semaphore.ts'
+import type { Catalogue } from '../../updates/rollout/catalogue.ts'
+import type { PlainConf } from '../rules/plain-conf.ts'
+
+/** What an operator asks of the catalogue of releases. */
+export interface AskedOfReleases {
+  /** What it speaks of: only a later request about one of the same things may undo it. */
+  readonly about: readonly string[]
+  /** Whether the catalogue is as was asked. */
+  readonly isDone: (catalogue: Catalogue) => boolean
+  /** Whether there is nothing in the catalogue for which it may be refused. */
+  readonly isInOrder: (catalogue: Catalogue) => boolean
+}
+
+/** What an operator asks of the reboot lock of a group. */
+export interface AskedOfLock {
+  readonly group: string
+  /** The group is that of this machine when the run began. Absent: it was named. */
+  readonly machine?: MachineId
+  readonly isDone: (semaphore: Semaphore) => boolean
+}
+
+/** What an operator configures a machine with. */
+export interface GivenConf {
+  readonly machine: MachineId
+  /** Undefined: it takes more than a plain reading. */
+  readonly conf: PlainConf | undefined
+}
+
+export interface BroughtFile {
+  readonly unit: string
+  /** Its text, as it was brought. */
+  readonly file: string
+  /** As it is once it is stored; undefined: nobody can read it. */
+  readonly read: () => Unit | undefined
+}
+
+export interface WantedState {
+  readonly unit: string
+  readonly state: TargetState | 'destroyed'
+}
+
+/** One key of a machine's metadata. Null: it is taken away. */
+export interface SetKey {
+  readonly machine: MachineId
+  readonly key: string
+  readonly value: string | null
+}
+
+/** One of fleet's lists, as fleetctl calls them. */
+export type ListOf = 'units' | 'unit-files' | 'machines'
+
+export interface Listed {
+  readonly what: ListOf
+  /** By what each is about. */
+  readonly rows: ReadonlyMap<string, string>
+  /** No page follows. */
+  readonly isWhole: boolean
+}
+
+/** What whoever wrote the schedule said of its units and releases. */
+export interface Expected {
+  /** The unit that a step is to start, by the step's number. */
+  readonly starts: ReadonlyMap<number, string>
+  /** Units that need not run. */
+  readonly notRunning: ReadonlySet<string>
+  /** Releases whose payload is what they declare: whoever refuses it got it altered. */
+  readonly sound: ReadonlySet<string>
+  /** Releases that nobody whom machines trust has signed. */
+  readonly untrusted: ReadonlySet<string>
+  /** The machine that is asked for a change of a unit or for a list, by the step's number. */
+  readonly asked: ReadonlyMap<number, MachineId>
+  /** What a step asks a unit to become, by the step's number. */
+  readonly states: ReadonlyMap<number, WantedState>
+  /** The units whose files operators bring, by the step's number. */
+  readonly files: ReadonlyMap<number, BroughtFile>
+  /** The metadata that operators set, by the step's number. */
+  readonly metadata: ReadonlyMap<number, SetKey>
+  /** Reads the answer to a step that asks for a list, by the step's number. Undefined: that is no such list. */
+  readonly lists: ReadonlyMap<number, (detail: string) => Listed | undefined>
+  /** What operators ask of the update server, by the step's number. */
+  readonly releases: ReadonlyMap<number, AskedOfReleases>
+  /** What operators ask of reboot locks, by the step's number. */
+  readonly locks: ReadonlyMap<number, AskedOfLock>
+  /** The server that a step makes stand still, by the step's number. Of machines the world tells that. */
+  readonly hungServers: ReadonlyMap<number, MachineId>
+  /** How long after the end of a fault calls may arrive that it has held up, by the step's number. In milliseconds. */
+  readonly lingersMs: ReadonlyMap<number, number>
+  /** What operators configure machines with, by the step's number. Undefined: nobody knows. */
+  readonly configures: ReadonlyMap<number, GivenConf> | undefined
+}
+
+export const NOTHING_EXPECTED: Expected = {
+  starts: new Map(),
+  notRunning: new Set(),
+  sound: new Set(),
+  untrusted: new Set(),
+  asked: new Map(),
+  states: new Map(),
+  files: new Map(),
+  metadata: new Map(),
+  lists: new Map(),
+  releases: new Map(),
+  locks: new Map(),
+  hungServers: new Map(),
+  lingersMs: new Map(),
+  configures: undefined,
+}
