@@ -87,12 +87,14 @@ function* refusal(run: EngineRun, { code, says, denial, appStatus }: Refused): P
 
 function* judged(run: EngineRun, offer: Offer): Program<Judgement> {
   const { rules, memory, reporter } = run
-  const { installed, failed } = memory.prefs
+  const { installed, failed, underWay } = memory.prefs
   const { version } = offer
   if (!isVersion(version)) {
     const report = { event: failedWith(ERROR_CODE.omahaResponseInvalid), kept: true }
     return { result: 'invalid', version, why: 'The version is no semantic version.', report }
   }
+  // The grant of what was begun has given way to this one: "update in progress" is about this from now on.
+  if (underWay !== null && underWay.version !== version) yield* memory.change({ underWay: null })
   const offered = { result: 'update', version } as const
   if (!rules.mayInstall(version, failed)) {
     // The fallback is told again: the server has not heard of it on this track, and would grant the release at every check.

@@ -8,6 +8,7 @@ import { ENGINE_RULES } from './engine.ts'
 import { pending } from './pending-fixture.ts'
 
 const NEED_REBOOT = 'UPDATE_STATUS_UPDATED_NEED_REBOOT'
+const IN_PROGRESS = answering({ ...NO_UPDATE, status: 'error-internal' }, 'error-updateInProgressOnInstance')
 
 describe('an engine that starts', () => {
   test('update_attempter_unittest.cc: with the marker it needs a reboot, and says so again', () => {
@@ -118,9 +119,8 @@ describe('an engine that starts', () => {
     made.disk.fetches.push({ bytes: 4, code: 9 })
     made.check(50)
     const { serve } = made
-    const busy = answering({ ...NO_UPDATE, status: 'error-internal' }, 'error-updateInProgressOnInstance')
     made.serve = (message, answer) =>
-      message.apps[0]!.updateCheck ? answer(ok({ status: 200, response: busy })) : serve(message, answer)
+      message.apps[0]!.updateCheck ? answer(ok({ status: 200, response: IN_PROGRESS })) : serve(message, answer)
     made.crash()
     made.start()
     made.check()
@@ -130,6 +130,23 @@ describe('an engine that starts', () => {
       version: '2.0.0',
       why: 'the server waits for this update to go on',
     })
+  })
+
+  test('does not go on with an update in whose place the server has offered the installed one since', () => {
+    const made = pending()
+    made.offered = '3.0.0'
+    made.disk.fetches.push({ bytes: 4, code: 9 })
+    made.check(50)
+    made.crash()
+    made.offered = '2.0.0'
+    made.start()
+    made.check()
+    const { serve } = made
+    made.serve = (message, answer) =>
+      message.apps[0]!.updateCheck ? answer(ok({ status: 200, response: IN_PROGRESS })) : serve(message, answer)
+    made.check()
+    expect(made.of('update.checked').at(-1)).toMatchObject({ result: 'denied' })
+    expect(made.disk.slots.b?.version).toBe('2.0.0')
   })
 
   test('does not write the other slot while its own is not marked good', () => {
