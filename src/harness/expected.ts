@@ -31,6 +31,7 @@ export function expectedOf({ topology, steps, expect }: Schedule): Expected {
     ),
     releases: byNumber(steps, askedOfReleases),
     locks: byNumber(steps, (step) => askedOfLock(step, topology)),
+    reboots: byNumber(steps, (step) => (step.do === 'operator-reboot' ? step.machine : undefined)),
     hungServers: byNumber(steps, hungServer),
     lingersMs: byNumber(steps, (step) => (step.do === 'lose-answer' ? step.lateMs : undefined)),
     configures: givenConfs(steps),

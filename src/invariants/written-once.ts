@@ -1,4 +1,5 @@
 import type { EventOf } from '../history/event.ts'
+import { onlyLooks } from './history/applied.ts'
 import { isCalm } from './history/calm.ts'
 import { clock } from './history/clock.ts'
 import { eventsOf } from './history/kinds.ts'
@@ -19,7 +20,7 @@ export const writtenOnce: Invariant = {
   cases: 'write',
   judge(view) {
     const { callTimeoutMs } = view.tuning
-    const changes = eventsOf(view, 'step.applied').filter(({ step }) => !view.expected.lists.has(step))
+    const changes = eventsOf(view, 'step.applied').filter((event) => !onlyLooks(view, event))
     const asked = new Timeline(changes, ({ at }) => at)
     const known = new Map<string, { readonly event: EventOf<'store.put'>; readonly again: number }>()
     for (const event of view.writes) {

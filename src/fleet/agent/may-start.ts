@@ -3,6 +3,7 @@
 import { conflictBetween } from '../x-fleet/conflicts.ts'
 import { requirementsOf } from '../x-fleet/index.ts'
 import type { ManagedUnit } from '../manager/manager.ts'
+import { standingOf } from '../placement/cluster.ts'
 import { startedBy } from '../placement/ties.ts'
 import type { Snapshot } from '../snapshot.ts'
 import type { Unit, UnitName } from '../unit.ts'
@@ -64,7 +65,7 @@ export function whyNoFileYet(
   // nobody gets claims for the sake of a unit whose record cannot be read, and it may stay so for ever
   const isUnknown = ({ name }: ManagedUnit): boolean => {
     const job = jobs.get(name)
-    return job !== undefined && (job.unit === undefined || job.targetState === undefined)
+    return job !== undefined && standingOf(job) === 'unknown'
   }
   if (!units.some((other) => !isAtRest(other) && !isUnknown(other) && startedBy(other, here).has(unit.name)))
     return undefined

@@ -2,6 +2,7 @@
 
 import type { EventOf } from '../../history/event.ts'
 import { byFleetId, offOf, timelinesOf } from './by-subject.ts'
+import { onlyLooks } from '../history/applied.ts'
 import { isCalm } from '../history/calm.ts'
 import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
 import { eventsAmong } from '../history/kinds.ts'
@@ -31,7 +32,7 @@ export function isDisturbed(view: View, { machine, started }: Reboot, until: num
   const from = started.at - view.tuning.callTimeoutMs
   if (!isCalm(view, from - view.tuning.callTimeoutMs, from - 1)) return true
   return eventsAmong(view, ...MAY_DISTURB).some((event) => {
-    if (event.kind === 'step.applied' && view.expected.lists.has(event.step)) return false // it only looks
+    if (onlyLooks(view, event)) return false
     // a fault takes hold a moment before it is told
     const at = event.kind === 'step.applied' ? event.at - CLOCK_SLACK_MS : event.at
     return event.at >= from && at < until && !('machine' in event && event.machine === machine)

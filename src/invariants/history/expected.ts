@@ -86,6 +86,8 @@ export interface Expected {
   readonly releases: ReadonlyMap<number, AskedOfReleases>
   /** What operators ask of reboot locks, by the step's number. */
   readonly locks: ReadonlyMap<number, AskedOfLock>
+  /** The machine on which an operator runs `locksmithctl reboot`, by the step's number. */
+  readonly reboots: ReadonlyMap<number, MachineId>
   /** The server that a step makes stand still, by the step's number. Of machines the world tells that. */
   readonly hungServers: ReadonlyMap<number, MachineId>
   /** How long after the end of a fault calls may arrive that it has held up, by the step's number. In milliseconds. */
@@ -106,6 +108,7 @@ export const NOTHING_EXPECTED: Expected = {
   lists: new Map(),
   releases: new Map(),
   locks: new Map(),
+  reboots: new Map(),
   hungServers: new Map(),
   lingersMs: new Map(),
   configures: undefined,

@@ -1,5 +1,6 @@
 import type { EventOf, MachineId } from '../../history/event.ts'
 import { FLEETLOCK_HOST, machineOf } from '../../machine/topology.ts'
+import { onlyLooks } from '../history/applied.ts'
 import { clock } from '../history/clock.ts'
 import { toldBy } from '../history/told-by.ts'
 import { eventsAmong } from '../history/kinds.ts'
@@ -38,6 +39,7 @@ function* waitsIn(view: View): Generator<{ readonly busy: Busy; readonly until: 
   /** Until then a server may be at a request that was held up, and whose sender has other plans. */
   let staleUntil = -Infinity
   for (const event of eventsAmong(view, 'lock.busy', 'store.leader', ...LOCK_NEWS, ...MACHINE_NEWS, ...STEPS)) {
+    if (onlyLooks(view, event)) continue
     const ended = endedBy(event, waiting)
     for (const machine of ended) {
       const busy = waiting.get(machine)

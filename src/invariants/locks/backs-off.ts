@@ -2,6 +2,7 @@ import type { EventOf } from '../../history/event.ts'
 import type { Tuning } from '../../machine/tuning.ts'
 import { type Counted, type Invariant, both, each } from '../invariant.ts'
 import { eventsAmong } from '../history/kinds.ts'
+import { onlyLooks } from '../history/applied.ts'
 import { clock } from '../history/clock.ts'
 import type { View } from '../history/view.ts'
 
@@ -61,6 +62,7 @@ function waitsMs({ lockBackoffMs, lockBackoffMaxMs }: Tuning): number {
 function* rowsOf(view: View): Generator<readonly InVain[]> {
   const rows = new Map<string, readonly InVain[]>()
   for (const event of eventsAmong(view, 'lock.busy', ...ITS_OWN_NEWS, ...STEPS)) {
+    if (onlyLooks(view, event)) continue
     if (event.kind === 'lock.busy' && isOwn(event)) {
       const row = [...(rows.get(event.source) ?? []), event].slice(-IN_A_ROW)
       rows.set(event.source, row)

@@ -107,7 +107,10 @@ function maySoak(view: View, { id, group, soakMs }: MachineSpec, at: number): bo
 /** An operator's reboot stops the daemon. If it is refused, the next daemon finds the slot of the last, and cannot know what that is for. */
 const soaksAnew = (view: View, spec: MachineSpec, from: number, until: number): boolean =>
   maySoak(view, spec, until) &&
-  eventsOf(view, 'operator.answered').some(({ outcome, at }) => outcome === 'fail' && from <= at && at <= until)
+  eventsOf(view, 'operator.answered').some(
+    ({ step, outcome, at }) =>
+      view.expected.reboots.get(step) === spec.id && outcome === 'fail' && from <= at && at <= until,
+  )
 
 /** What ends a need: the reboot itself, or the machine's end. */
 const endsOf = memoised((view) => {
