@@ -4,7 +4,7 @@ import { hasHours } from '../../machine/window.ts'
 import { isCalm } from '../history/calm.ts'
 import { clock } from '../history/clock.ts'
 import { stoodStill } from '../history/stood-still.ts'
-import { inForce } from '../history/configurations.ts'
+import { configurationsOf, inForce } from '../history/configurations.ts'
 import { eventsOf } from '../history/kinds.ts'
 import type { View } from '../history/view.ts'
 import { both, type Counted, each, type Invariant } from '../invariant.ts'
@@ -42,7 +42,7 @@ function taken(view: View): Counted {
 
 /**
  * A slot that came as the window closed is given back at once, if nothing disturbs the cluster. Who did not reach the lock shortly
- * before may still wait until he tries again.
+ * before may still wait until he tries again, and so may a daemon that was started anew while the write of the last one was on its way.
  */
 function givenBack(view: View): Counted {
   const { callTimeoutMs, lockBackoffMaxMs } = view.tuning
@@ -52,6 +52,7 @@ function givenBack(view: View): Counted {
     const freedAt = slot.freed.event.at
     const hours = spec && inForce(view, spec, freedAt)
     if (!hours || !hasHours(hours) || freedAt < slot.taken.event.at + withinMs) return []
+    if (wasConfigured(view, spec.id, slot.taken.event.at - callTimeoutMs, slot.taken.event.at)) return []
     // a reboot disturbs it, too: what was held for that is none of these
     return isCalm(view, slot.taken.event.at - lockBackoffMaxMs, freedAt) ? [{ slot, spec, hours, freedAt }] : []
   })
@@ -64,3 +65,6 @@ function givenBack(view: View): Counted {
     }
   })
 }
+
+const wasConfigured = (view: View, machine: string, from: number, until: number): boolean =>
+  configurationsOf(view, machine).some(({ at }) => from <= at && at <= until)
