@@ -57,6 +57,14 @@ test('one that is refused is known to have failed', () => {
   expect(outcomes).toEqual(['fail', 'ok', 'ok'])
 })
 
+test('a message to the update server is refused with a status, as by a proxy', () => {
+  const lose = { calls: 'requests', applied: false, refused: true, forMs: 2_000 } as const
+  const events = trial(lose, worker({ channel: 'alpha' }), QUICK_UPDATES, 0, { ...ask, when: { at: 3_000 } })
+  const checks = events.flatMap((event) => (event.kind === 'update.checked' ? [event.why ?? event.result] : []))
+  expect(checks).toContain('HTTP status 502')
+  expect(checks.at(-1)).not.toBe('HTTP status 502')
+})
+
 test('one that comes late finds that its machine has gone on', () => {
   const events = trial({ calls: 'writes', applied: true, lateMs: 300, count: 1, forMs: 2_000 })
   expect(lostIn(events)).toEqual([`txn of ${SEMAPHORE}: true`])

@@ -43,7 +43,9 @@ export const loseAnswerFault: Fault<LoseAnswer> = {
       refused: z
         .literal(true)
         .optional()
-        .describe('What is not done is turned away, as by a store that has too much to do. Absent: nobody says'),
+        .describe(
+          'What is not done is turned away, as by a store that has too much to do; for the update server its proxy answers 502. Absent: nobody says',
+        ),
       oneIn: z.int().min(2).optional().describe('Chance takes one in so many, as on a lossy link. Absent: each'),
       count: z.int().positive().optional().describe('How many at most. Absent: all'),
       forMs: forMsField,

@@ -14,7 +14,12 @@ export interface Asked {
   readonly words: string
   /** The harness tries whether it is lost: see `try-call.ts`. Such a call does not count. */
   readonly isProbe?: boolean
+  /** The HTTP status with which it is turned away, where its caller is told one. */
+  readonly refusedWith?: number
 }
+
+/** What a proxy in front of a server says when that takes no more connections. */
+const BAD_GATEWAY = 502
 
 /** What is asked at each port, which is called through functions of its own alone; undefined: nothing that can be lost. */
 export const ASKED: Readonly<Record<string, (raw: unknown) => Asked | undefined>> = {
@@ -32,7 +37,8 @@ export const ASKED: Readonly<Record<string, (raw: unknown) => Asked | undefined>
   },
   [UPDATES_PORT]: (raw) => {
     const request = raw as UpdatesRequest
-    return { calls: 'requests', words: request.kind === 'omaha' ? 'a message to the update server' : request.what }
+    if (request.kind !== 'omaha') return { calls: 'requests', words: request.what }
+    return { calls: 'requests', words: 'a message to the update server', refusedWith: BAD_GATEWAY }
   },
 }
 

@@ -78,8 +78,13 @@ class LosingPort {
   /** The request arrives after its caller was told that nobody knows, or never. */
   #reset(raw: unknown, reply: Reply, { applied, lateMs, refused }: LostAnswers): void {
     const { later } = this.#losses
-    later(RESET_MS, () => reply.answer(refused ? fail(REFUSED) : unknown(RESET)))
+    later(RESET_MS, () => reply.answer(refused ? this.#refusal(raw) : unknown(RESET)))
     if (applied && lateMs !== undefined) later(RESET_MS + lateMs, () => this.#port(raw, NOBODY))
+  }
+
+  #refusal(raw: unknown): Outcome<unknown> {
+    const status = this.#asked(raw)?.refusedWith
+    return status === undefined ? fail(REFUSED) : ok({ status })
   }
 
   /** Keep-alives that may be lost are sent one by one. */
