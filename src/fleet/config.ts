@@ -21,6 +21,8 @@ export interface FleetTuning {
   readonly fenceMs: number
   /** How long a machine that reboots may take to stop its units. */
   readonly drainMs: number
+  /** How many keys of the registry a daemon reads in one call. Absent: as many as fit into an answer of the store. */
+  readonly pageKeys?: number | undefined
 }
 
 export interface FleetConfig {

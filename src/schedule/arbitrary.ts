@@ -15,6 +15,7 @@ import { withTimeForFloors } from './left-behind-arbitrary.ts'
 import { withLateChanges } from './late-changes-arbitrary.ts'
 import { atPace, edgesOf, pacedFor } from './own-times.ts'
 import { withSameId } from './same-id-arbitrary.ts'
+import { withSmallPages } from './small-pages-arbitrary.ts'
 import type { Schedule, Step } from './schedule.ts'
 import { stepsArbitrary } from './steps-arbitrary.ts'
 import { apartInTurns } from './turns-arbitrary.ts'
@@ -85,7 +86,8 @@ function schedulesOf(options: ScheduleOptions): fc.Arbitrary<Schedule> {
     fc.tuple(fc.nat({ max: 0x7fffffff }), storms).map(([seed, steps]) => {
       const schedule = { seatrial: 'schedule' as const, version: 1 as const, seed, ...setting, steps }
       if (topology) return withLateChanges(schedule)
-      return withLateChanges(withTimeForFloors(withSameId(options.turns === true ? apartInTurns(schedule) : schedule)))
+      const varied = withSmallPages(withSameId(options.turns === true ? apartInTurns(schedule) : schedule))
+      return withLateChanges(withTimeForFloors(varied))
     })
   const storiesOn = (setting: Setting) => stepsArbitrary({ ...setting, edges: edgesOf(setting) }, maxSteps ?? 12, units)
   const stories = clusters(2).chain((setting) => seeded(setting, storiesOn(setting)))

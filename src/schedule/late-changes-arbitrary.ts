@@ -18,7 +18,13 @@ import {
   lostAfterAll,
   outOfTheBlue,
 } from './late-units-arbitrary.ts'
-import { diskInDoubt, failsAfterOthers, powerFailsAgain, replacedAfterFallback } from './late-updates-arbitrary.ts'
+import {
+  diskInDoubt,
+  failsAfterOthers,
+  powerFailsAgain,
+  replacedAfterFallback,
+  slotInUse,
+} from './late-updates-arbitrary.ts'
 import { looked } from './looks-arbitrary.ts'
 import { movedAndBack } from './other-channel-arbitrary.ts'
 import { delayed } from './releases-arbitrary.ts'
@@ -77,6 +83,7 @@ const STORIES: readonly (readonly [Story, Share])[] = [
   [lowered, quarter(0)],
   [askedTogether, quarter(0)],
   [diskInDoubt, quarter(0)],
+  [slotInUse, lots(2, 6)],
   [replacedAfterFallback, lots(1)],
   [forgotten, quarter(1)],
   [rebootedWhileHeldUp, withoutUnits(quarter(1))],

@@ -57,6 +57,26 @@ export function diskInDoubt({ topology, tuning }: Schedule, chance: number): rea
   ]
 }
 
+/**
+ * A later update first takes its slot out of the boot order, between two other writes. The disk drops some of all three, and the power
+ * fails while the slot is written.
+ */
+export function slotInUse({ topology, tuning, steps }: Schedule, chance: number): readonly Step[] {
+  const machine = oneOf(updatersOf(topology), chance, 72)
+  if (machine === undefined || steps.filter((step) => step.do === 'publish').length < 2) return []
+  const { bootMs, callTimeoutMs, stormMs } = tuning
+  return [
+    {
+      when: { on: 'update.installed', machine, plusMs: Math.round(callTimeoutMs / 10) },
+      ...{ do: 'lose-answer', machine, calls: 'disk', applied: false, oneIn: 3, forMs: Math.round(stormMs / 3) },
+    },
+    {
+      when: { on: 'slot.writing', machine, nth: 2, plusMs: below(50, chance, 73) },
+      ...{ do: 'power-cut', machine, forMs: 1 + below(bootMs, chance, 74) },
+    },
+  ]
+}
+
 /** A machine loses its power in a trial boot, and once it has told of its fallback an operator builds it anew. */
 export function replacedAfterFallback({ topology, tuning }: Schedule, chance: number): readonly Step[] {
   const machines = updatersOf(topology)

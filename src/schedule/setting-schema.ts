@@ -134,6 +134,12 @@ export const tuningSchema = z.strictObject({
       stopTimeoutMs: ms.describe('How long a unit may take to stop before it is killed'),
       fenceMs: ms.describe('How long before its lease can end a machine that is cut off kills what may run only once'),
       drainMs: ms.describe('How long a machine that reboots may take to stop its units'),
+      pageKeys: z
+        .int()
+        .min(1)
+        .max(500)
+        .optional()
+        .describe('How many keys of the registry a daemon reads in one call, 500 unless it is given'),
     })
     .optional()
     .describe('The times of fleet, needed where a machine runs units. Absent: there are none'),

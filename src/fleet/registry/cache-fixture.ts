@@ -27,8 +27,7 @@ export function cached(options: { readonly seed?: number; readonly page?: number
   const daemon = recording(t.client('os:m9', [follower, other, leader], CALL_MS), ({ request }) => {
     requests.push({ at: t.timers.now(), request })
   })
-  const page = options.page === undefined ? {} : { page: options.page }
-  const cache = openRegistryCache({ callTimeoutMs: CALL_MS, ...page })
+  const cache = openRegistryCache({ callTimeoutMs: CALL_MS, tuning: { pageKeys: options.page } })
 
   const write = (operation: Put | Delete): Asked<unknown> =>
     t.ask<unknown>(operator, operation.kind === 'put' ? putKey(operation) : remove(operation))

@@ -16,7 +16,7 @@ export interface RangeRead {
 export function* readRange(
   key: string,
   rangeEnd: string,
-  { withinMs, page = PAGE }: { readonly withinMs?: number; readonly page?: number } = {},
+  { withinMs, page = PAGE }: { readonly withinMs?: number; readonly page?: number | undefined } = {},
 ): Program<Outcome<RangeRead>> {
   const options = withinMs === undefined ? {} : { withinMs }
   const kvs: KeyValue[] = []

@@ -9,6 +9,7 @@ import { type Company, Mailbox, type Outlook } from '../../runtime/mailbox.ts'
 import { ok, type Outcome, type Program, receive, send, unknown } from '../../runtime/operation.ts'
 import { cancelWatch, range, watch, type WatchEvent, type WatchMessage } from '../../store/contract.ts'
 import { BackOff } from '../session/back-off.ts'
+import type { FleetTuning } from '../config.ts'
 import type { ReadUnit } from '../read-unit.ts'
 import type { Snapshot } from '../snapshot.ts'
 import { Audience } from './audience.ts'
@@ -23,8 +24,7 @@ import type { Version } from './version.ts'
 export interface RegistryCacheConfig {
   /** How long a call to the store may take, and a fresh snapshot to arrive. */
   readonly callTimeoutMs: number
-  /** Keys in one answer of the store. */
-  readonly page?: number
+  readonly tuning?: Pick<FleetTuning, 'pageKeys'>
   /** What units are read with. */
   readonly readUnit?: ReadUnit
 }
@@ -117,11 +117,8 @@ class WatchedCache implements RegistryCache {
 
   /** Reads everything at one revision. False: it could not be read. */
   *#read(): Program<boolean> {
-    const { callTimeoutMs, page } = this.#config
-    const read = yield* readRange(WATCHED.key, WATCHED.rangeEnd, {
-      withinMs: callTimeoutMs,
-      ...(page === undefined ? {} : { page }),
-    })
+    const { callTimeoutMs, tuning } = this.#config
+    const read = yield* readRange(WATCHED.key, WATCHED.rangeEnd, { withinMs: callTimeoutMs, page: tuning?.pageKeys })
     if (read.kind !== 'ok') return false
     const { kvs, revision } = read.value
     const changed = this.#snapshots.replace(kvs, revision)

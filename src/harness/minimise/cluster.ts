@@ -187,11 +187,24 @@ export const withOne = (
 /** Short times, and those that nobody needs left out. Steps come as they did, or as much sooner as calls, leases or boots are. */
 export function plainTuning(search: Search): void {
   const { best } = search
-  const tuning = quickFor(best.topology)
+  const quick = quickFor(best.topology)
   const measures = [() => 1, ...PACES]
-  measures.some((of) =>
-    search.try({ ...best, tuning, steps: best.steps.map((step) => scaled(step, of(tuning) / of(best.tuning))) }),
+  const tunings = [quick, ...withPagesOf(best.tuning, quick), ...withoutPages(best.tuning)]
+  tunings.some((tuning) =>
+    measures.some((of) =>
+      search.try({ ...best, tuning, steps: best.steps.map((step) => scaled(step, of(tuning) / of(best.tuning))) }),
+    ),
   )
+}
+
+/** A find may need its small pages and not its times, or the other way round. */
+const withPagesOf = ({ fleet: own }: Tuning, { fleet, ...others }: Tuning): readonly Tuning[] =>
+  fleet && own?.pageKeys !== undefined ? [{ ...others, fleet: { ...fleet, pageKeys: own.pageKeys } }] : []
+
+function withoutPages(tuning: Tuning): readonly Tuning[] {
+  if (tuning.fleet?.pageKeys === undefined) return []
+  const { pageKeys: _, ...fleet } = tuning.fleet
+  return [{ ...tuning, fleet }]
 }
 
 const PACES: readonly ((tuning: Tuning) => number)[] = [

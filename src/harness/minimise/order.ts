@@ -27,6 +27,7 @@ const MEASURES: readonly ((schedule: Schedule) => number)[] = [
   ({ topology }) => topology.machines.length,
   ({ tuning }) => (tuning.updates ? 1 : 0) + (tuning.fleet ? 1 : 0),
   ({ tuning }) => tuning.bootMs,
+  ({ tuning }) => (tuning.fleet?.pageKeys === undefined ? 0 : 1),
   ({ topology }) => sum(topology.machines, ({ window, blackout }) => (window?.also || blackout ? 1 : 0)),
   ({ topology }) => sum(topology.machines, ({ window }) => (window ? parseGoDuration(window.length) : 0)),
   ({ startsAt }) => (startsAt === undefined ? 0 : rankIn(STARTS, startsAt)),

@@ -17,9 +17,10 @@ export function environmentSection({ environment, schedule }: RunResult): VNode 
     ...Object.entries(environment.details).slice(0, MOST_NAMES),
   ]
   const { updates, fleet, ...others } = schedule.tuning
-  const times = Object.entries<number>({ ...others, ...updates, ...fleet }).map(([name, value]) =>
-    name.endsWith('Ms') ? `${name.slice(0, -2)} ${spell(value)}` : `${name} ${value}`,
-  )
+  const times = Object.entries({ ...others, ...updates, ...fleet }).flatMap(([name, value]) => {
+    if (value === undefined) return []
+    return name.endsWith('Ms') ? `${name.slice(0, -2)} ${spell(value)}` : `${name} ${value}`
+  })
   return el(
     'section',
     {},
