@@ -19,6 +19,12 @@ test('no-busy-loop is violated by a machine that asks the same far more often th
     /^m0 made the same call 128 times within 400 ms until 00:05\.\d: range of health\.$/,
   ))
 
+test('writes that change nothing are no reason', () => {
+  const looping = new Story().wait(5_000)
+  for (let write = 0; write < 128; write++) looping.put('key', '')
+  expect(about(told(looping, repeated(400)).judged(), 'no-busy-loop')).toMatchObject({ kind: 'violated' })
+})
+
 test('it holds where as much has happened meanwhile, or the machine waits as it is told to', () => {
   const busy = new Story().wait(5_000)
   for (let write = 0; write < 40; write++) busy.put(`key-${write}`, '')

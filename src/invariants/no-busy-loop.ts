@@ -34,9 +34,18 @@ function isLoop(view: View, { times, withinMs, at }: EventOf<'call.repeated'>): 
   return unexplained > times / 2 && withinMs < unexplained * shortestPauseMs(view.tuning)
 }
 
-const newsIn = memoised(
-  (view) => new Timeline(eventsAmong(view, 'step.applied', 'store.put', 'store.deleted', 'unit.state'), ({ at }) => at),
-)
+/** A write of what stood there already is none: else a loop of such writes would be its own reason. */
+const newsIn = memoised((view) => {
+  const values = new Map<string, string>()
+  const news = eventsAmong(view, 'step.applied', 'store.put', 'store.deleted', 'unit.state').filter((event) => {
+    if (event.kind === 'store.deleted') values.delete(event.key)
+    if (event.kind !== 'store.put') return true
+    const isNew = values.get(event.key) !== event.value
+    values.set(event.key, event.value)
+    return isNew
+  })
+  return new Timeline(news, ({ at }) => at)
+})
 
 /** Who was told to ask that often may: a boot looks ten times whether it is good, and jitter halves a wait. */
 const shortestPauseMs = ({ goodAfterMs, lockBackoffMs, reconcileMs, fleet }: Tuning): number =>
