@@ -14,6 +14,9 @@ const EVENTS_OF_A_MACHINE = 5_000
 
 export const mostEventsOf = ({ topology }: Schedule): number => EVENTS_OF_A_MACHINE * topology.machines.length
 
+/** A program may just tell a lot: one that has broken no promise by then goes on for so many times as long. */
+export const PATIENCE = 10
+
 /** The first events of a run that was given up. */
 export class Flood extends Error {
   readonly events: readonly Event[]
@@ -45,7 +48,7 @@ export function recordAtMost(
 }
 
 /**
- * The schedule with a storm that ends just after a promise broke, or else with no more time to settle than that took.
+ * The schedule that ends just after a promise broke.
  * @param invariant absent: any promise
  * @returns undefined where none had broken
  */
@@ -57,9 +60,18 @@ export function endedEarly(
   const broken = judge(schedule, events, own).invariants.flatMap(({ id, nature, verdict }) =>
     verdict.kind === 'violated' && nature === 'safety' && id === (invariant ?? id) ? [verdict.violation.at] : [],
   )
-  if (broken.length === 0) return undefined
+  return broken.length === 0
+    ? undefined
+    : endedAt(schedule, events, Math.min(...broken) + schedule.tuning.callTimeoutMs)
+}
+
+/** The schedule that ends where its run was given up. */
+export const endedThere = (schedule: Schedule, { events }: Flood): Schedule =>
+  endedAt(schedule, events, events.at(-1)?.at ?? 0)
+
+/** With a storm that ends then, or else with no more time to settle than until then. */
+function endedAt(schedule: Schedule, events: readonly Event[], until: number): Schedule {
   const { tuning } = schedule
-  const until = Math.min(...broken) + tuning.callTimeoutMs
   const since = (phase: string): number =>
     Math.ceil(until - (events.find((event) => event.kind === 'phase' && event.phase === phase)?.at ?? until))
   const times =

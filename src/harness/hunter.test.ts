@@ -11,7 +11,7 @@ import { cluster } from '../schedule/arbitrary.ts'
 import type { Schedule } from '../schedule/schedule.ts'
 import { simWorld } from '../worlds/sim/sim-world.ts'
 import type { InstantWorld } from '../worlds/world.ts'
-import { mostEventsOf } from './flood.ts'
+import { mostEventsOf, PATIENCE } from './flood.ts'
 import { Tally } from './hunt-tally.ts'
 import { Hunter } from './hunter.ts'
 import { runTrialNow, type Tried } from './trial.ts'
@@ -117,6 +117,17 @@ test('a flooded run that breaks no promise that is looked for is played to its e
   const hunter = new Hunter({ ...options, onTried: (each) => (tried = each) })
   expect(hunter.look(schedule, new Tally())).toBeUndefined()
   expect(tried.recording.events.length).toBeGreaterThan(mostEventsOf(schedule))
+  expect(tried.recording.events.at(-1)).toMatchObject({ kind: 'phase', phase: 'judge' })
+})
+
+test('but not for hours: one that is flooded many times over is judged as far as it came', () => {
+  const schedule = { ...shutOut, topology: cluster({ both: 1 }) }
+  let tried!: Tried
+  const options = { world: simWorld, platform: neverWaits, clock: () => 0, invariant: 'reboot-limit' }
+  const hunter = new Hunter({ ...options, onTried: (each) => (tried = each) })
+  expect(hunter.look(schedule, new Tally())).toBeUndefined()
+  expect(tried.schedule.tuning.settleMs).toBeLessThan(schedule.tuning.settleMs / 10)
+  expect(tried.recording.events.length).toBeLessThanOrEqual(PATIENCE * mostEventsOf(schedule))
   expect(tried.recording.events.at(-1)).toMatchObject({ kind: 'phase', phase: 'judge' })
 })
 

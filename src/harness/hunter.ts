@@ -9,7 +9,7 @@ import { reference } from '../machine/reference.ts'
 import type { ScheduleOptions } from '../schedule/arbitrary.ts'
 import type { Schedule } from '../schedule/schedule.ts'
 import type { InstantWorld } from '../worlds/world.ts'
-import { endedEarly, Flood, mostEventsOf, recordAtMost } from './flood.ts'
+import { endedEarly, endedThere, Flood, mostEventsOf, PATIENCE, recordAtMost } from './flood.ts'
 import type { Tally } from './hunt-tally.ts'
 import { isBroken, judge, type OwnPromises, violatedBy } from './judge.ts'
 import { minimise } from './minimise/minimise.ts'
@@ -80,10 +80,8 @@ export class Hunter {
       this.#options.onEventful?.(tried)
     }
     if (tried.judgement.verdict === 'harness-fault') return { tried }
-    return (
-      this.#hit(tried) ??
-      (needsMoreTime(tried.judgement) ? this.#hit(this.#runToItsFind(withMoreTime(schedule))) : undefined)
-    )
+    const mayTell = tried.schedule === schedule && needsMoreTime(tried.judgement) // else it was too long as it is
+    return this.#hit(tried) ?? (mayTell ? this.#hit(this.#runToItsFind(withMoreTime(schedule))) : undefined)
   }
 
   #hit(tried: Timed): Hit | undefined {
@@ -148,18 +146,20 @@ export class Hunter {
     }
   }
 
-  /** Runs it; or, where its history is flooded, one that ends where the promise breaks. */
-  #runToItsFind(schedule: Schedule): Timed {
+  /** Runs it; or, where its history is flooded, one that ends where a promise breaks, and else where patience does. */
+  #runToItsFind(schedule: Schedule, patience = 1): Timed {
     const { world, platform, clock, onTrial } = this.#options
     onTrial?.(schedule)
     const began = clock()
-    const recording = recordAtMost(mostEventsOf(schedule), world, schedule, platform)
+    const recording = recordAtMost(patience * mostEventsOf(schedule), world, schedule, platform)
     if (!(recording instanceof Flood)) {
       const judgement = judge(schedule, recording.events, this.#options)
       return { schedule, recording, judgement, wallMs: clock() - began }
     }
     const shorter = endedEarly(schedule, recording, this.#options)
-    return (shorter && this.#hit(this.#run(shorter))?.tried) ?? this.#run(schedule)
+    const found = shorter && this.#hit(this.#run(shorter))?.tried
+    if (found) return found
+    return patience < PATIENCE ? this.#runToItsFind(schedule, PATIENCE) : this.#run(endedThere(schedule, recording))
   }
 
   #run(schedule: Schedule): Timed {
