@@ -9,7 +9,8 @@ import { grantOf, type Reboot, semaphoreAt, type Version, type View } from '../h
 
 /**
  * What a machine knows of its slot may be out of date by one call to the store; no client can do better. So it is no
- * violation if an operator freed the slot within that time before the reboot, but it is one if the slot was freed earlier.
+ * violation if an operator freed the slot within that time before the reboot, but it is one if the slot was freed earlier, or by
+ * the machine itself.
  */
 export const rebootHoldsLock: Invariant = {
   id: 'reboot-holds-lock',
@@ -46,8 +47,20 @@ function notHolding(view: View, reboot: Reboot): { says: string; events: readonl
   if (lost && lost.event.at < at - freshMs) {
     return { says: `it had lost it at ${clock(lost.event.at)}, in revision ${lost.revision}`, events: [lost.event.id] }
   }
-  return undefined
+  const own = lost && lost.event.at <= at && ownRelease(view, reboot, revision)
+  return own ? { says: `it had given it back itself at ${clock(own.at)}`, events: [own.id, lost.event.id] } : undefined
 }
+
+/** What the machine asked for after it had got the slot in this revision, and before its reboot. */
+const ownRelease = (view: View, { machine, group, started }: Reboot, revision: number) =>
+  view.attempts.find(
+    ({ begun }) =>
+      begun.operation === 'release' &&
+      begun.by === machine &&
+      begun.group === group &&
+      begun.base >= revision &&
+      begun.at <= started.at,
+  )?.begun
 
 /** A daemon or an operator may have begun to ask so many calls before it got the slot. */
 const ASKING_CALLS = 4
