@@ -65,6 +65,28 @@ test('a message to the update server is refused with a status, as by a proxy', (
   expect(checks.at(-1)).not.toBe('HTTP status 502')
 })
 
+test.each([
+  ['on its way there', false, 300],
+  ['on its way back', true, 0],
+])('one that is held up %s is answered all the same', (_, applied, doneAfterMs) => {
+  const events = trial({ calls: 'writes', applied, heldMs: 300, count: 1, forMs: 2_000 })
+  const [asked, done, ended] = ['lock.attempt', 'store.put', 'lock.attempt-ended'].map((kind) =>
+    events.find((event) => event.kind === kind),
+  )
+  expect(events.filter(({ kind }) => kind === 'answer.lost')).toMatchObject([{ applied, heldMs: 300 }])
+  expect(ended).toMatchObject({ outcome: 'ok' })
+  expect([done, ended].map((event) => Math.floor((event!.at - asked!.at) / 100) * 100)).toEqual([doneAfterMs, 300])
+})
+
+test('one that is held up for too long is given up in time, and arrives', () => {
+  const events = trial({ calls: 'writes', applied: false, heldMs: 1_020, count: 1, forMs: 2_000 })
+  const [asked, ended] = ['lock.attempt', 'lock.attempt-ended'].map((kind) =>
+    events.find((event) => event.kind === kind),
+  )
+  expect(ended).toMatchObject({ outcome: 'unknown', at: asked!.at + QUICK.callTimeoutMs })
+  expect(events.find(({ kind }) => kind === 'store.put')!.at - asked!.at).toBeLessThan(1_050)
+})
+
 test('one that comes late finds that its machine has gone on', () => {
   const events = trial({ calls: 'writes', applied: true, lateMs: 300, count: 1, forMs: 2_000 })
   expect(lostIn(events)).toEqual([`txn of ${SEMAPHORE}: true`])
@@ -131,6 +153,12 @@ test('it says what is lost, and of whom', () => {
   expect(loseAnswerFault.words({ ...step, calls: 'disk', applied: false, oneIn: 3, count: undefined })).toBe(
     "lose one in 3 of m1's writes to its disk",
   )
+  const held = { ...step, heldMs: 40 }
+  expect(loseAnswerFault.words(held)).toBe("hold up the answer to m1's next write to the store by 40 ms")
+  expect(loseAnswerFault.notApplicable?.({ ...held, lateMs: 5 }, topology)).toMatch(
+    /expected neither lateMs nor refused/,
+  )
+  expect(loseAnswerFault.notApplicable?.({ ...held, calls: 'disk' }, topology)).toMatch(/expected no heldMs/)
   const refused = { ...step, applied: false, refused: true } as const
   expect(loseAnswerFault.words(refused)).toBe("refuse m1's next write to the store")
   expect(loseAnswerFault.notApplicable?.({ ...refused, applied: true }, topology)).toMatch(/expected applied: false/)

@@ -1,11 +1,11 @@
 // Calls of a machine end in `unknown` while its store and its servers are well: what was asked for is done and nobody says so, or
 // it never arrives. A cut link does that to all that a machine asks; this does it to one call, and the next is answered. Or it is
-// refused: programs have other code for a call of which they know that it failed.
+// refused: programs have other code for a call of which they know that it failed. Or it is only held up, and others overtake it.
 
 import fc from 'fast-check'
 import { z } from 'zod'
 import { askCall, type Calls, CALLS } from '../machine/control.ts'
-import { type LostAnswers, REFUSED, RESET } from '../machine/lost-answers.ts'
+import { HELD, type LostAnswers, REFUSED, RESET } from '../machine/lost-answers.ts'
 import { machineOf, type MachineSpec, membersOf, type Topology } from '../machine/topology.ts'
 import type { Tuning } from '../machine/tuning.ts'
 import { firstOf, type Program } from '../runtime/operation.ts'
@@ -16,7 +16,7 @@ import { duration } from './duration.ts'
 import type { Fault, Observation } from './fault.ts'
 import { untilSeen } from './observation.ts'
 
-export interface LoseAnswer extends LostAnswers {
+export interface LoseAnswer extends Omit<LostAnswers, 'callTimeoutMs'> {
   readonly do: 'lose-answer'
   readonly machine: string
   /** Milliseconds. */
@@ -40,6 +40,13 @@ export const loseAnswerFault: Fault<LoseAnswer> = {
         .positive()
         .optional()
         .describe('So many milliseconds later it is done, when the machine has gone on. Absent: at once'),
+      heldMs: z
+        .int()
+        .positive()
+        .optional()
+        .describe(
+          'The machine waits, and nothing is lost: the request is held up for so many milliseconds, or with `applied` its answer. Absent: it is lost',
+        ),
       refused: z
         .literal(true)
         .optional()
@@ -70,16 +77,20 @@ export const loseAnswerFault: Fault<LoseAnswer> = {
         })),
     )
   },
-  words({ machine, calls, applied, lateMs, refused, oneIn, count }) {
+  words({ machine, calls, applied, lateMs, heldMs, refused, oneIn, count }) {
     const late = applied && lateMs !== undefined ? `, and do ${count === 1 ? 'it' : 'them'} ${lateMs} ms later` : ''
     const which =
       oneIn === undefined
         ? `${machine}'s ${numbered(count, calls)}`
         : `one in ${oneIn} of ${machine}'s ${numbered(undefined, calls)}${count === undefined ? '' : ` (${count} at most)`}`
     if (refused) return `refuse ${which}`
-    return `lose ${applied ? (count === 1 ? 'the answer to ' : 'the answers to ') : ''}${which}${late}`
+    const what = `${applied ? (count === 1 ? 'the answer to ' : 'the answers to ') : ''}${which}`
+    return heldMs === undefined ? `lose ${what}${late}` : `hold up ${what} by ${heldMs} ms`
   },
-  notApplicable({ machine, calls, applied, lateMs, refused }, topology) {
+  notApplicable({ machine, calls, applied, lateMs, heldMs, refused }, topology) {
+    if (heldMs !== undefined && (refused || lateMs !== undefined))
+      return 'what is held up is answered, expected neither lateMs nor refused'
+    if (heldMs !== undefined && calls === 'disk') return 'a disk keeps the order of its writes, expected no heldMs'
     if (refused && applied) return 'what is refused is not done, expected applied: false'
     if (refused && calls === 'disk') return 'expected fill-disk for a disk that refuses'
     if (calls === 'disk') return lateMs === undefined ? noUpdateEngineOn(machine, topology) : IN_ORDER
@@ -89,9 +100,10 @@ export const loseAnswerFault: Fault<LoseAnswer> = {
   },
   simpler(step) {
     const [{ lateMs, ...atOnce }, { refused, ...unsaid }, { oneIn, ...each }] = [step, step, step]
-    const { count, ...always } = each
+    const [{ count, ...always }, { heldMs, ...lost }] = [each, step]
     return [
       ...(lateMs === undefined ? [] : [atOnce]),
+      ...(heldMs === undefined ? [] : [lost]),
       ...(refused === undefined ? [] : [unsaid]),
       ...(oneIn === undefined ? [] : [each]),
       ...(count === undefined ? [] : [always]),
@@ -99,8 +111,9 @@ export const loseAnswerFault: Fault<LoseAnswer> = {
     ]
   },
   targets: ({ machine }) => [`the answers to ${machine}`],
-  *apply({ machine, calls, applied, lateMs, refused, oneIn, count }, { tuning }) {
-    yield* loseAnswers(machine, { calls, applied, lateMs, refused, oneIn, count })
+  *apply({ machine, calls, applied, lateMs, heldMs, refused, oneIn, count }, { tuning }) {
+    const { callTimeoutMs } = tuning
+    yield* loseAnswers(machine, { calls, applied, lateMs, heldMs, callTimeoutMs, refused, oneIn, count })
     return {
       *begun() {
         const first = yield* firstOf({ lost: lostBy(machine), tried: untilTried(machine, calls, 'lost', tuning) })
@@ -180,7 +193,7 @@ function* tried(machine: string, calls: Calls, expected: 'lost' | 'answered', tu
   if (outcome.kind !== 'ok') return { verdict: 'inconclusive', evidence: `${machine} was not there to ask` }
   const why = outcome.value === 'ok' ? undefined : JSON.stringify(outcome.value)
   const evidence = `${machine} tries a ${WORDS[calls].join(' ')}: ${why ?? 'answered'}`
-  const isLost = [RESET, REFUSED].some((words) => why?.includes(words))
+  const isLost = [RESET, REFUSED, HELD].some((words) => why?.includes(words))
   const seen = why === undefined ? 'answered' : isLost ? 'lost' : undefined // there is no store, say
   return { verdict: seen === undefined ? 'inconclusive' : seen === expected ? 'seen' : 'unseen', evidence }
 }

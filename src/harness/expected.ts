@@ -33,7 +33,7 @@ export function expectedOf({ topology, steps, expect }: Schedule): Expected {
     locks: byNumber(steps, (step) => askedOfLock(step, topology)),
     reboots: byNumber(steps, (step) => (step.do === 'operator-reboot' ? step.machine : undefined)),
     hungServers: byNumber(steps, hungServer),
-    lingersMs: byNumber(steps, (step) => (step.do === 'lose-answer' ? step.lateMs : undefined)),
+    lingersMs: byNumber(steps, (step) => (step.do === 'lose-answer' ? (step.lateMs ?? step.heldMs) : undefined)),
     configures: givenConfs(steps),
   }
 }

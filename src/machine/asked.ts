@@ -14,6 +14,8 @@ export interface Asked {
   readonly words: string
   /** The harness tries whether it is lost: see `try-call.ts`. Such a call does not count. */
   readonly isProbe?: boolean
+  /** How long its caller waits, in milliseconds. Absent: as for any call. */
+  readonly withinMs?: number | undefined
   /** The HTTP status with which it is turned away, where its caller is told one. */
   readonly refusedWith?: number
 }
@@ -23,11 +25,16 @@ const BAD_GATEWAY = 502
 
 /** What is asked at each port, which is called through functions of its own alone; undefined: nothing that can be lost. */
 export const ASKED: Readonly<Record<string, (raw: unknown) => Asked | undefined>> = {
-  [STORE_PORT]: (raw) => askedOfStore((raw as StoreEnvelope).request),
+  [STORE_PORT]: (raw) => {
+    const { request, options } = raw as StoreEnvelope
+    const asked = askedOfStore(request)
+    return asked && { ...asked, withinMs: options.withinMs }
+  },
   [WIRE_PORT]: (raw) => {
     const request = raw as WireRequest
     if (request.kind !== 'request') return undefined
-    return { calls: 'requests', words: `${request.service} on ${request.host}`, isProbe: request.body === 'ping' }
+    const { service, host, body, withinMs } = request
+    return { calls: 'requests', words: `${service} on ${host}`, isProbe: body === 'ping', withinMs }
   },
   [FLEETLOCK_PORT]: (raw) => ({ calls: 'requests', words: `POST ${(raw as FleetLockPost).path}` }),
   [DISK_PORT]: (raw) => {
@@ -37,8 +44,9 @@ export const ASKED: Readonly<Record<string, (raw: unknown) => Asked | undefined>
   },
   [UPDATES_PORT]: (raw) => {
     const request = raw as UpdatesRequest
-    if (request.kind !== 'omaha') return { calls: 'requests', words: request.what }
-    return { calls: 'requests', words: 'a message to the update server', refusedWith: BAD_GATEWAY }
+    const { withinMs } = request
+    if (request.kind !== 'omaha') return { calls: 'requests', words: request.what, withinMs }
+    return { calls: 'requests', words: 'a message to the update server', withinMs, refusedWith: BAD_GATEWAY }
   },
 }
 

@@ -1,6 +1,6 @@
 // Calls of a machine that end in `unknown` though its store, its servers and the way to them are sound: the connection is reset
 // while a request or its answer is on its way, to a disk as to a server. Or they end in `fail`: whoever is asked has too much to
-// do. Both worlds put this between a machine's programs and their ports.
+// do. Or they only take long. Both worlds put this between a machine's programs and their ports.
 
 import type { MachineFact, MachineId } from '../history/event.ts'
 import type { Host, Port, Reply } from '../runtime/host.ts'
@@ -15,6 +15,10 @@ export interface LostAnswers {
   readonly applied: boolean
   /** What is asked for is done so many milliseconds after its caller was told that nobody knows; absent: before. */
   readonly lateMs?: number | undefined
+  /** Nothing is lost: the answer, or without `applied` the request, is held up for so many milliseconds. */
+  readonly heldMs?: number | undefined
+  /** When a call that is held up is given up, unless its caller has said so itself. In milliseconds. */
+  readonly callTimeoutMs?: number | undefined
   /** What is not done is turned away, so its caller knows that. */
   readonly refused?: true | undefined
   /** Chance takes one in so many; absent: each. */
@@ -28,6 +32,9 @@ export const RESET = 'the connection was reset'
 
 /** And of one that is turned away. */
 export const REFUSED = FAILURES.overloaded
+
+/** And of one that was held up for longer than it could wait. */
+export const HELD = 'it was held up'
 
 /** How long a connection takes to be reset, in milliseconds. */
 const RESET_MS = 1
@@ -71,8 +78,20 @@ class LosingPort {
     const how = this.#losses.inForce()?.how
     const lateMs = how?.applied === true ? how.lateMs : undefined
     if (isDelegation(raw)) this.#delegate(raw, reply)
-    else if (how && this.#takes(raw, lateMs !== undefined)) this.#reset(raw, reply, how)
-    else this.#port(raw, lateMs === undefined ? new Deaf(reply, () => this.#takes(raw, true)) : reply)
+    else if (how?.heldMs !== undefined && this.#takes(raw, how.applied)) this.#hold(raw, reply, how, how.heldMs)
+    else if (how && this.#loses(raw, lateMs !== undefined)) this.#reset(raw, reply, how)
+    else this.#port(raw, lateMs === undefined ? new Deaf(reply, () => this.#loses(raw, true)) : reply)
+  }
+
+  /** Its caller waits, but no longer than for any call. A request that has left arrives, whatever becomes of who made it. */
+  #hold(raw: unknown, reply: Reply, { applied, callTimeoutMs }: LostAnswers, heldMs: number): void {
+    const { later } = this.#losses
+    const { isProbe, withinMs = callTimeoutMs } = this.#asked(raw) ?? {}
+    if (isProbe === true) return later(RESET_MS, () => reply.answer(unknown(HELD)))
+    if (withinMs !== undefined) later(withinMs, () => reply.answer(unknown(HELD)))
+    const answer = (value: unknown): void => reply.answer(value)
+    if (applied) this.#port(raw, { open: true, answer: (value) => later(heldMs, () => answer(value)) })
+    else later(heldMs, () => this.#port(raw, { open: true, answer }))
   }
 
   /** The request arrives after its caller was told that nobody knows, or never. */
@@ -94,6 +113,11 @@ class LosingPort {
   }
 
   /** Whether this call is lost now. */
+  #loses(raw: unknown, applied: boolean): boolean {
+    return this.#losses.inForce()?.how.heldMs === undefined && this.#takes(raw, applied)
+  }
+
+  /** Whether the fault takes this call. */
   #takes(raw: unknown, applied: boolean): boolean {
     const { inForce, count, random, record } = this.#losses
     const now = inForce()
@@ -103,8 +127,9 @@ class LosingPort {
     if (asked.isProbe === true) return true
     if (now.lost >= (now.how.count ?? Infinity) || random(now.how.oneIn ?? 1) !== 0) return false
     count()
-    const { refused } = now.how
-    record({ kind: 'answer.lost', machine: this.#machine, call: asked.words, applied, ...(refused && { refused }) })
+    const { refused, heldMs } = now.how
+    const how = { ...(refused && { refused }), ...(heldMs !== undefined && { heldMs }) }
+    record({ kind: 'answer.lost', machine: this.#machine, call: asked.words, applied, ...how })
     return true
   }
 }

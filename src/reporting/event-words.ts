@@ -49,6 +49,8 @@ function wordsFor(event: Event): string {
     case 'reboot.asked':
       return `${event.machine} is asked to reboot`
     case 'answer.lost':
+      if (event.heldMs !== undefined)
+        return `${event.machine} has to wait ${event.heldMs} ms until this ${event.applied ? 'is answered' : 'arrives'}: ${event.call}`
       if (event.refused) return `${event.machine} is turned away with this: ${event.call}`
       return `${event.machine} is not told ${event.applied ? 'that' : 'whether'} this was done${event.applied ? '' : ' (it was not)'}: ${event.call}`
     case 'call.repeated':

@@ -26,6 +26,7 @@ import {
   slotInUse,
 } from './late-updates-arbitrary.ts'
 import { looked } from './looks-arbitrary.ts'
+import { meanwhile } from './meanwhile-arbitrary.ts'
 import { movedAndBack } from './other-channel-arbitrary.ts'
 import { delayed } from './releases-arbitrary.ts'
 import type { Schedule, Step } from './schedule.ts'
@@ -108,6 +109,7 @@ const STORIES: readonly (readonly [Story, Share])[] = [
   [takenBackAtOnce, oneIn(8, 64, 3)],
   [outlivesItsBoot, oneIn(16, 66)],
   [lostAfterAll, losingNoOther(oneIn(16, 67))],
+  [meanwhile, oneIn(4, 68)],
   [looked, oneIn(4, 65)],
   [relabelled, oneIn(16, 64, 4)],
   [(schedule, chance) => wrongClocks(schedule, scattered(chance + 63)), oneIn(8, 62)],

@@ -192,7 +192,8 @@ export class SimMachine {
     const hasStore = members.length > 0
     const files = simulatedFiles(this.spec.id, number)
     const openUnits: OpenManager = (config) => openUnitManager({ ...config, files })
-    const nextReport = (madeAt: number) => this.#context.slotWrites.nextReport(madeAt, tuning.reconcileMs)
+    const isAtRisk = () => this.#losses.inForce()?.how.calls === 'requests'
+    const nextReport = (madeAt: number) => this.#context.slotWrites.nextReport(madeAt, tuning.reconcileMs, isAtRisk)
     const bootContext = { spec: this.spec, tuning, boot: number, startsAt, hasStore, openUnits, nextReport }
     const root = kernel.start('boot', host, powerOn(bootContext, platform))
     this.#running = { host, root }

@@ -1,5 +1,5 @@
 // When an idle machine reports steady to the FleetLock server again. The server keeps all that it knows in the store, since each of its
-// answers is a function of the request. So a report that would find nothing new there is skipped.
+// answers is a function of the request. So a report that would find nothing new there is skipped, unless it may be held up until there is.
 
 import { ROOT } from '../../locksmith/semaphore.ts'
 import { FLEETLOCK_HOST } from '../../machine/topology.ts'
@@ -23,11 +23,14 @@ export class SlotWrites {
     if (isOfSlots) this.#lastAt = this.#timers.now()
   }
 
-  /** @param madeAt when the last report was made that the server confirmed */
-  nextReport(madeAt: number, everyMs: number): () => number {
+  /**
+   * @param madeAt when the last report was made that the server confirmed
+   * @param isAtRisk whether a fault takes the machine's requests now
+   */
+  nextReport(madeAt: number, everyMs: number, isAtRisk: () => boolean): () => number {
     let dueAt = this.#timers.now() + everyMs
     return () => {
-      while (dueAt <= this.#timers.now() && this.#lastAt < madeAt) dueAt += everyMs
+      while (dueAt <= this.#timers.now() && this.#lastAt < madeAt && !isAtRisk()) dueAt += everyMs
       return dueAt
     }
   }
