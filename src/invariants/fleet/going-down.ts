@@ -6,13 +6,13 @@ import { onlyLooks } from '../history/applied.ts'
 import { isCalm } from '../history/calm.ts'
 import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
 import { eventsAmong } from '../history/kinds.ts'
-import { leavingMs } from '../history/leaving.ts'
+import { isLeaving } from '../history/leaving.ts'
 import type { Reboot, View } from '../history/view.ts'
 
 /** It has begun a reboot, or is off within the time that leaving takes. */
 export function goesDown(view: View, { machine, at }: Pick<EventOf<'unit.state'>, 'machine' | 'at'>): boolean {
   const booted = bootsOf(view, machine).lastUntil(at)?.at ?? 0
-  return offOf(view, machine).hasBetween(at, at + leavingMs(view)) || rebootsOf(view, machine).hasBetween(booted, at)
+  return isLeaving(view, offOf(view, machine).firstFrom(at), at) || rebootsOf(view, machine).hasBetween(booted, at)
 }
 
 const bootsOf = timelinesOf('boot.started', byFleetId)

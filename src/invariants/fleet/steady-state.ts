@@ -8,7 +8,7 @@ import { type ActiveTime, activeTimesOf } from './active-times.ts'
 import { byFleetId, timelinesOf } from './by-subject.ts'
 import { held, type Invariant, undecided } from '../invariant.ts'
 import { eventsAmong, eventsOf } from '../history/kinds.ts'
-import { leavingMs } from '../history/leaving.ts'
+import { isLeaving } from '../history/leaving.ts'
 import { memoised } from '../history/memo.ts'
 import { clock } from '../history/clock.ts'
 import { registryDuring, registryOf } from './registry-history.ts'
@@ -176,7 +176,7 @@ function endedByItself(view: View, { from: { unit, machine, hash }, end }: Activ
 /** A machine that reboots or is shut down stops its units, and nobody else wanted that. */
 function isTakenDown(view: View, { machine, at }: EventOf<'unit.state'>): boolean {
   const reboots = rebootsOn(view).get(machine)?.around(at)
-  return reboots?.next().done === false || shutdownsOf(view, machine).hasBetween(at, at + leavingMs(view))
+  return reboots?.next().done === false || isLeaving(view, shutdownsOf(view, machine).firstFrom(at), at)
 }
 
 const rebootsOn = memoised((view): ReadonlyMap<MachineId | undefined, Spans<Reboot>> => {

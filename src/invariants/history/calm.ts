@@ -4,7 +4,7 @@
 
 import type { EventOf } from '../../history/event.ts'
 import { eventsAmong, eventsOf } from './kinds.ts'
-import { leavingMs } from './leaving.ts'
+import { leavesFrom } from './leaving.ts'
 import { memoised } from './memo.ts'
 import { Spans } from './spans.ts'
 import type { View } from './view.ts'
@@ -58,8 +58,8 @@ const disturbances = memoised((view): Spans<Disturbance> => {
   for (const { at, ofMs } of eventsOf(view, 'machine.starved')) {
     all.push({ from: at - ofMs - callTimeoutMs, until: at + callTimeoutMs })
   }
-  for (const { at, why } of eventsOf(view, 'machine.off')) {
-    if (why === 'shutdown') all.push({ from: at - leavingMs(view), until: at })
+  for (const off of eventsOf(view, 'machine.off')) {
+    if (off.why === 'shutdown') all.push({ from: leavesFrom(view, off), until: off.at })
   }
   for (const event of eventsAmong(view, ...TELLING)) {
     const turn = turnOf(event, faults)

@@ -29,6 +29,16 @@ const spellsOf = memoised((view): readonly Spell[] => {
 export const stoodStill = (view: View, machine: MachineId, from: number, until: number): boolean =>
   spellsOf(view).some((spell) => spell.machine === machine && spell.from <= until && spell.until >= from)
 
+/** Since when the machine has had so many milliseconds by `at`: the time in which it stood still does not count. */
+export function ranFor(view: View, machine: MachineId, ms: number, at: number): number {
+  let since = at - ms
+  for (const spell of spellsOf(view).toReversed()) {
+    if (spell.machine === machine && spell.from < at && spell.until > since)
+      since -= Math.min(spell.until, at) - spell.from
+  }
+  return since
+}
+
 /**
  * The first instant from `at` on at which none of these machines stands still, or did so less than `fenceMs` before: so long it has
  * to stop what it lost meanwhile.
