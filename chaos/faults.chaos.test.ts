@@ -51,7 +51,10 @@ const faults: readonly (readonly Step[])[] = [
     { when: at, do: 'cut', machine: 'm1', direction: 'answers', forMs: 3000 },
     { when: at, do: 'isolate-member', machine: 'm2', forMs: 3000 },
   ],
-  [{ when: at, do: 'slow-peers', machine: 'm1', delayMs: 60, jitterMs: 20, forMs: 3000 }],
+  [
+    { when: at, do: 'slow-peers', machine: 'm1', delayMs: 60, jitterMs: 20, forMs: 3000 },
+    { when: at, do: 'lose-answer', machine: 'm0', calls: 'writes', applied: false, heldMs: 300, count: 1, forMs: 3000 },
+  ],
   [{ when: onGrant, do: 'replace-member', machine: 'm1', forMs: 2000 }],
   [
     { when: onGrant, do: 'fill-store', forMs: 6000 },
@@ -107,6 +110,7 @@ const lockServerFaults: readonly (readonly Step[])[] = [
 const unitFaults: readonly (readonly Step[])[] = [
   [
     { when: at, do: 'refuse-starts', machine: 'm0', forMs: 8000 },
+    { when: at, do: 'slow-watches', machine: 'm0', delayMs: 300, forMs: 1500 },
     // not before: whoever starts the unit needs the store
     { when: { on: 'unit.claimed', plusMs: 0 }, do: 'isolate-member', machine: 'm1', peer: 'm2', forMs: 2000 },
   ],

@@ -20,6 +20,7 @@ import { replaceMachineFault } from './replace-machine.ts'
 import { setClockFault } from './set-clock.ts'
 import { slowLinkFault } from './slow-link.ts'
 import { slowPeersFault } from './slow-peers.ts'
+import { slowWatchesFault } from './slow-watches.ts'
 import { stallFsyncFault } from './stall-fsync.ts'
 
 export const faults = registryOf([
@@ -42,6 +43,7 @@ export const faults = registryOf([
   slowLinkFault,
   slowPeersFault,
   replaceMachineFault,
+  slowWatchesFault,
 ])
 
 export type FaultStep = FieldsOf<(typeof faults)[keyof typeof faults]>

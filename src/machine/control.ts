@@ -34,6 +34,8 @@ export interface Controlled {
   readonly tryStart: () => Program<Answer>
   /** Makes a call that changes nothing, and says whether it was answered. */
   readonly tryCall: (calls: Calls) => Program<Json>
+  /** Makes a watch, and says how long that took to answer, if no longer than this. */
+  readonly timeWatch: (withinMs: number) => Program<Json>
   /** A daemon crashes and stays down, or is started again. */
   readonly crash: (daemon: Daemon) => Program<Answer>
   readonly start: (daemon: Daemon) => Program<Answer>
@@ -55,9 +57,9 @@ export function* controlService(controlled: Controlled): Program<void> {
     const received = yield* receive(requests)
     if (received.kind !== 'message') continue
     const incoming = received.message
-    const calls = CALLS.find((each) => incoming.body === `try ${each}`)
-    if (calls) {
-      yield* spawn('tried call', tried(controlled, incoming, calls)) // it may take long, and others ask meanwhile
+    const probe = probeFor(controlled, incoming.body)
+    if (probe) {
+      yield* spawn('tried call', tried(incoming, probe)) // it may take long, and others ask meanwhile
       continue
     }
     const { says, then } = yield* answer(controlled, incoming.body)
@@ -66,8 +68,14 @@ export function* controlService(controlled: Controlled): Program<void> {
   }
 }
 
-function* tried(controlled: Controlled, incoming: Incoming, calls: Calls): Program<void> {
-  yield* respond(incoming, yield* controlled.tryCall(calls))
+function probeFor(controlled: Controlled, body: Json): Program<Json> | undefined {
+  if (isWatchTiming(body)) return controlled.timeWatch(body.timeWatch)
+  const calls = CALLS.find((each) => body === `try ${each}`)
+  return calls && controlled.tryCall(calls)
+}
+
+function* tried(incoming: Incoming, probe: Program<Json>): Program<void> {
+  yield* respond(incoming, yield* probe)
 }
 
 function* answer(controlled: Controlled, body: Json): Program<Answer> {
@@ -95,6 +103,9 @@ const SYSTEMD_RUN = 'systemd-run true'
 const isConfiguration = (body: Json): body is { readonly configure: string } =>
   typeof body === 'object' && body !== null && 'configure' in body && typeof body.configure === 'string'
 
+const isWatchTiming = (body: Json): body is { readonly timeWatch: number } =>
+  typeof body === 'object' && body !== null && 'timeWatch' in body && typeof body.timeWatch === 'number'
+
 /** What a machine's clock shows, in milliseconds since the run began by its own calendar. */
 export const askDate = (machine: MachineId, withinMs: number): Call<Outcome<Json>> =>
   request(machine, CONTROL, 'date', withinMs)
@@ -114,6 +125,13 @@ export const askStart = (machine: MachineId, withinMs: number): Call<Outcome<Jso
 /** Has a machine make a call that changes nothing. `ok` with an object that has an `error`: why it was not answered. */
 export const askCall = (machine: MachineId, calls: Calls, withinMs: number): Call<Outcome<Json>> =>
   request(machine, CONTROL, `try ${calls}`, withinMs)
+
+/**
+ * How long a new watch of a machine takes to answer. `ok` with an object that has an `error`: longer than `withinMs`, or there is none.
+ * @param callMs how long each call around that may take
+ */
+export const askWatchTime = (machine: MachineId, withinMs: number, callMs: number): Call<Outcome<Json>> =>
+  request(machine, CONTROL, { timeWatch: withinMs }, withinMs + 2 * callMs)
 
 /** Gives a machine another update.conf. `ok` with an object that has an `error`: it could not be written. */
 export const askConfigure = (machine: MachineId, text: string, withinMs: number): Call<Outcome<Json>> =>

@@ -21,7 +21,7 @@ import { BY_OPERATOR, halt, reboot, reset } from './reboot.ts'
 import { startRelease } from './release.ts'
 import { Supervisor } from './supervisor.ts'
 import { strategyOf } from './topology.ts'
-import { tryCall } from './try-call.ts'
+import { timeWatch, tryCall } from './try-call.ts'
 
 /** Power is on: the boot loader, and what it starts. It never returns. */
 export function* powerOn(context: MachineContext, platform: Platform): Program<void> {
@@ -111,6 +111,7 @@ class Machine {
       configure: (text) => this.#configure(text),
       tryStart: () => tryStart(this.#context),
       tryCall: (calls) => tryCall(this.#context.spec.id, calls, this.#context.tuning.callTimeoutMs / 2),
+      timeWatch,
       crash: (daemon) => this.#control(daemon, 'crash'),
       start: (daemon) => this.#control(daemon, 'start'),
     }

@@ -1,8 +1,10 @@
-// A call that changes nothing, made by a machine itself: whether it is answered shows whether the machine's answers are lost.
+// A call that changes nothing, made by a machine itself: whether it is answered shows whether the machine's answers are lost,
+// or its watches slow.
 
-import type { Outcome, Program } from '../runtime/operation.ts'
+import { Mailbox } from '../runtime/mailbox.ts'
+import { now, type Outcome, type Program, receive } from '../runtime/operation.ts'
 import { type Json, request } from '../runtime/wire.ts'
-import { range } from '../store/contract.ts'
+import { cancelWatch, range, requestProgress, watch, type WatchMessage } from '../store/contract.ts'
 import { writeFile } from '../updates/engine/ports.ts'
 import { type Calls, CONTROL } from './control.ts'
 import { neverWritten, PROBE } from './store-room.ts'
@@ -24,4 +26,17 @@ function* tried(machine: string, calls: Calls, withinMs: number): Program<Outcom
     case 'disk':
       return yield* writeFile('probe', '')
   }
+}
+
+/** The milliseconds in which a new watch says how far it has come, or an object that has an `error`. */
+export function* timeWatch(withinMs: number): Program<Json> {
+  const mailbox = new Mailbox<WatchMessage>()
+  const made = yield* watch({ key: PROBE, mailbox })
+  if (made.kind !== 'ok') return { error: made.reason }
+  const askedAt = yield* now()
+  yield* requestProgress(made.value)
+  const heard = yield* receive(mailbox, withinMs)
+  const ms = Math.ceil((yield* now()) - askedAt)
+  yield* cancelWatch(made.value)
+  return heard.kind === 'message' && heard.message.kind === 'progress' ? ms : { error: 'it does not say how far it is' }
 }

@@ -27,6 +27,7 @@ import {
 } from './late-updates-arbitrary.ts'
 import { looked } from './looks-arbitrary.ts'
 import { meanwhile } from './meanwhile-arbitrary.ts'
+import { byOldNews } from './old-news-arbitrary.ts'
 import { movedAndBack } from './other-channel-arbitrary.ts'
 import { delayed } from './releases-arbitrary.ts'
 import type { Schedule, Step } from './schedule.ts'
@@ -109,6 +110,7 @@ const STORIES: readonly (readonly [Story, Share])[] = [
   [takenBackAtOnce, oneIn(8, 64, 3)],
   [outlivesItsBoot, oneIn(16, 66)],
   [lostAfterAll, losingNoOther(oneIn(16, 67))],
+  [byOldNews, oneIn(6, 69)],
   [meanwhile, oneIn(4, 68)],
   [looked, oneIn(4, 65)],
   [relabelled, oneIn(16, 64, 4)],

@@ -111,6 +111,7 @@ export type WorldRequest =
   | { readonly kind: 'free-store' }
   | { readonly kind: 'set-clock'; readonly machine: MachineId; readonly skewMs: number }
   | { readonly kind: 'refuse-jobs'; readonly machine: MachineId; readonly why: string | undefined }
+  | { readonly kind: 'slow-watches'; readonly machine: MachineId; readonly delayMs: number }
   | { readonly kind: 'lose-answers'; readonly machine: MachineId; readonly how: LostAnswers | undefined }
   | AwaitRequest
 
@@ -226,6 +227,9 @@ export const setClock = (machine: MachineId, skewMs: number): WorldCall<void> =>
  */
 export const refuseJobs = (machine: MachineId, why: string | undefined): WorldCall<void> =>
   call({ kind: 'refuse-jobs', machine, why })
+/** From now on all that the machine's watches are told comes so much later, in this boot and all that follow. */
+export const slowWatches = (machine: MachineId, delayMs: number): WorldCall<void> =>
+  call({ kind: 'slow-watches', machine, delayMs })
 /** From now on such calls of the machine end in `unknown`, in this boot and all that follow; undefined: none does any more. */
 export const loseAnswers = (machine: MachineId, how: LostAnswers | undefined): WorldCall<void> =>
   call({ kind: 'lose-answers', machine, how })

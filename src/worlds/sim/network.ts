@@ -28,6 +28,8 @@ export class Network {
   readonly #cuts = new Map<Node, Map<Node, number>>()
   #cutsInAll = 0
   readonly #slow = new Set<{ readonly from: Node; readonly to: Node; readonly how: Slowness }>()
+  /** By how many milliseconds the watches of a node hear late. */
+  readonly #lateNews = new Map<Node, number>()
 
   constructor(timers: VirtualTimers, random: RandomStream, latency: Latency) {
     this.#timers = timers
@@ -57,9 +59,19 @@ export class Network {
     return this.#slow.size > 0
   }
 
-  /** No link is cut, and none is slow. */
+  /** What the node's watches are told from now on takes so much longer than other messages. */
+  delayNews(to: Node, ms: number): void {
+    if (ms === 0) this.#lateNews.delete(to)
+    else this.#lateNews.set(to, ms)
+  }
+
+  newsDelayMs({ to }: Link): number {
+    return this.#lateNews.size === 0 ? 0 : (this.#lateNews.get(to) ?? 0)
+  }
+
+  /** No link is cut, and nothing is slow. */
   get isWhole(): boolean {
-    return this.#cutsInAll === 0 && !this.isSlow
+    return this.#cutsInAll === 0 && !this.isSlow && this.#lateNews.size === 0
   }
 
   carries(from: Node, to: Node): boolean {

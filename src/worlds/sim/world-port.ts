@@ -148,6 +148,9 @@ class WorldPort {
       case 'refuse-jobs':
         this.#processes(request.machine).refusal = request.why
         return
+      case 'slow-watches':
+        this.#context.network.delayNews(`os:${request.machine}`, request.delayMs)
+        return this.#context.cluster.topologyChanged()
       case 'lose-answers':
         return this.#machine(request.machine).loseAnswers(request.how)
       case 'probe-disk':

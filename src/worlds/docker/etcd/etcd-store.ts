@@ -4,9 +4,17 @@
 import type { Port, Reply } from '../../../runtime/host.ts'
 import type { Kernel } from '../../../runtime/kernel.ts'
 import { fail, ok } from '../../../runtime/operation.ts'
-import { FAILURES, type CallOptions, type StoreEnvelope, type Watch, type WatchId } from '../../../store/contract.ts'
+import {
+  FAILURES,
+  type CallOptions,
+  type StoreEnvelope,
+  type Watch,
+  type WatchId,
+  type WatchMessage,
+} from '../../../store/contract.ts'
 import type { Endpoints } from '../../../store/endpoints.ts'
 import type { EtcdAccess } from './access.ts'
+import { DelayLine } from './delay-line.ts'
 import { MemberChannel } from './member-channel.ts'
 import { judge, type Judgement, NO_ANSWER, SILENT } from './outcome.ts'
 import { type MemberRequest, perform, readsThePast } from './perform.ts'
@@ -26,6 +34,8 @@ export interface EtcdStoreOptions {
   readonly urlOf: (member: string) => string
   /** How long a call waits that names no time of its own. */
   readonly defaultWithinMs: number
+  /** How much later what a watch is told now is handed on. Absent: at once. */
+  readonly watchDelayMs?: () => number
   /** Absent: the members are open to everybody. */
   readonly access?: EtcdAccess
   /** Is told in gRPC's own words why a member did not do as it was asked. */
@@ -108,13 +118,14 @@ export class EtcdStore implements Disposable {
     const asking = this.#begin(request.kind, options, reply)
     if (!asking) return
     const id = ++this.#lastWatch
-    const { kernel } = this.#options
+    const { kernel, watchDelayMs } = this.#options
     const { channel } = asking
     const ended = channel.use()
+    const line = new DelayLine((message: WatchMessage) => kernel.deliver(request.mailbox, message))
     const watch = new EtcdWatch(
       (message) => {
         channel.hear()
-        kernel.deliver(request.mailbox, message)
+        line.send(message, watchDelayMs?.() ?? 0)
       },
       () => {
         this.#watches.delete(id)

@@ -40,6 +40,8 @@ export const SLOT_TABLE_FILE = 'slots'
 
 /** The file on the disk that simulates the hardware clock: by how many milliseconds it is ahead. */
 export const CLOCK_FILE = 'clock'
+/** By how many milliseconds the machine's watches hear late; not there: by none. */
+export const WATCH_DELAY_FILE = 'watch-delay'
 
 /** The file on the disk that says why the unit manager starts no units; empty or not there: it starts them. */
 export const REFUSAL_FILE = 'starts-refused'

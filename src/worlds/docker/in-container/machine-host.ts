@@ -25,6 +25,7 @@ import { updatesPort } from '../updates/updates-port.ts'
 import { HttpWire } from '../http/wire.ts'
 import {
   CLOCK_FILE,
+  WATCH_DELAY_FILE,
   CLOCK_SIGNAL,
   DISK,
   FLEET_API_PORT,
@@ -95,6 +96,8 @@ export function machineHost({ config, boot, kernel, record, release }: MachineHo
 /** Reads the simulated hardware clock, which the harness sets. */
 const clockSkew = (): number => Number(textOf(join(DISK, CLOCK_FILE)) ?? 0)
 
+const watchDelayMs = (): number => Number(textOf(join(DISK, WATCH_DELAY_FILE)) ?? 0)
+
 export interface ContextOptions extends Pick<MachineHostOptions, 'config' | 'boot' | 'kernel'> {
   readonly record: (fact: Fact, at?: number) => void
   readonly systemd: SystemdHandle | undefined
@@ -143,7 +146,7 @@ function storePort(kernel: Kernel, { members, tuning, locksmithd }: PodConfig): 
     const { EtcdStore } = await import('../etcd/etcd-store.ts')
     const urlOf = (member: string): string => `http://127.0.0.1:${ports.get(member)}`
     const endpoints = new Endpoints([...ports.keys()])
-    const { port } = new EtcdStore({ kernel, endpoints, urlOf, defaultWithinMs: tuning.callTimeoutMs })
+    const { port } = new EtcdStore({ kernel, endpoints, urlOf, defaultWithinMs: tuning.callTimeoutMs, watchDelayMs })
     if (!locksmithd) return void (loaded = port)
     const { withLockInV2 } = await import('../etcd/v2/lock-store.ts')
     loaded = withLockInV2(port, [...ports.keys()].map(urlOf), tuning.callTimeoutMs)

@@ -10,7 +10,7 @@ import type { LockServer } from '../fleetlock/server.ts'
 import type { LinkProxy, Links } from '../machines/links.ts'
 import { MachineContainer } from '../machines/container.ts'
 import type { Maintenance } from '../maintenance/maintenance.ts'
-import { DISK, REFUSAL_FILE } from '../in-container/config.ts'
+import { DISK, REFUSAL_FILE, WATCH_DELAY_FILE } from '../in-container/config.ts'
 import { LOSSES_FILE, lossesText } from '../in-container/losses.ts'
 import { probeLink, probeMachine, probeMember, probePeers, type ProbeTarget, timeLink } from './probes.ts'
 import type { UpdateServerHandle } from '../updates/update-server.ts'
@@ -144,6 +144,8 @@ async function perform(
       return at(request.machine).machine.setClock(request.skewMs)
     case 'refuse-jobs':
       return new MachineContainer(at(request.machine).pod.os).put(DISK, REFUSAL_FILE, request.why ?? '')
+    case 'slow-watches':
+      return new MachineContainer(at(request.machine).pod.os).put(DISK, WATCH_DELAY_FILE, String(request.delayMs))
     case 'lose-answers':
       return new MachineContainer(at(request.machine).pod.os).put(DISK, LOSSES_FILE, lossesText(request.how))
     case 'probe-disk':

@@ -89,7 +89,8 @@ export class NewsLine {
     if (!this.#keeps) this.#begin()
     if (this.#keeps && this.#isAllQuiet && this.#isQuiet(news)) this.#quiet++
     this.#underWay.push(news)
-    this.#arrivesAt(way.arrivesAt(index) + this.#network.delayMs(this.#link), way.placeOf(index))
+    const lateMs = typeof news === 'function' ? 0 : this.#network.newsDelayMs(this.#link)
+    this.#arrivesAt(way.arrivesAt(index) + this.#network.delayMs(this.#link) + lateMs, way.placeOf(index))
     if (this.#isAllQuiet && this.#underWay.length >= this.#many) {
       this.#handOver()
       this.#many = MANY + 2 * this.#underWay.length // of thousands under way at once, not all are looked at each time

@@ -1,0 +1,62 @@
+// What the store tells a machine's watches comes late, while its calls are answered as ever. So the machine acts on a past that the store
+// has left: etcd promises that a watch tells all in order, and not when (etcd.io, "KV API guarantees"). A slow link cannot show that,
+// since there the machine's writes are as late as its news.
+
+import { z } from 'zod'
+import { askWatchTime } from '../machine/control.ts'
+import type { Tuning } from '../machine/tuning.ts'
+import type { Program } from '../runtime/operation.ts'
+import { forMsField, machineField } from '../steps/fields.ts'
+import { noMembers } from '../steps/missing.ts'
+import { slowWatches } from '../worlds/world.ts'
+import type { Fault, Observation } from './fault.ts'
+import { untilSeen } from './observation.ts'
+import { byHowMuch, LEAST_DELAY_MS } from './slowed.ts'
+
+export interface SlowWatches {
+  readonly do: 'slow-watches'
+  readonly machine: string
+  /** How much later each message comes, in milliseconds. */
+  readonly delayMs: number
+  /** Milliseconds. */
+  readonly forMs: number
+}
+
+export const slowWatchesFault: Fault<SlowWatches> = {
+  do: 'slow-watches',
+  schema: z
+    .strictObject({
+      do: z.literal('slow-watches'),
+      machine: machineField,
+      delayMs: z.int().min(LEAST_DELAY_MS).describe('How much later each message comes'),
+      forMs: forMsField,
+    })
+    .describe("What the store tells the machine's watches comes late. Its calls are answered as ever"),
+  // By itself it changes nothing: schedule/old-news-arbitrary.ts draws it together with what there is to hear of.
+  arbitrary: () => undefined,
+  rare: true,
+  words: ({ machine, delayMs }) => `slow the watches of ${machine} ${byHowMuch(delayMs)}`,
+  notApplicable: (_, topology) => noMembers(topology),
+  targets: ({ machine }) => [`the watches of ${machine}`],
+  *apply(step, { tuning }) {
+    yield* slowWatches(step.machine, step.delayMs)
+    return {
+      begun: () => timed(step, 'slow', tuning),
+      *mend() {
+        yield* slowWatches(step.machine, 0)
+      },
+      ended: () => untilSeen(tuning, () => timed(step, 'quick', tuning)),
+    }
+  },
+}
+
+/** The machine makes a watch, the way that its programs go, and asks how far that has come. */
+function* timed({ machine, delayMs }: SlowWatches, expected: 'slow' | 'quick', tuning: Tuning): Program<Observation> {
+  const outcome = yield* askWatchTime(machine, delayMs + tuning.callTimeoutMs, tuning.callTimeoutMs)
+  if (outcome.kind !== 'ok') return { verdict: 'inconclusive', evidence: `${machine} was not there to ask` }
+  const ms = outcome.value
+  if (typeof ms !== 'number')
+    return { verdict: 'inconclusive', evidence: `a watch of ${machine}: ${JSON.stringify(ms)}` }
+  const is = ms >= delayMs ? 'slow' : 'quick'
+  return { verdict: is === expected ? 'seen' : 'unseen', evidence: `a watch of ${machine} answers in ${ms} ms` }
+}
