@@ -45,7 +45,7 @@ export const loseAnswerFault: Fault<LoseAnswer> = {
         .positive()
         .optional()
         .describe(
-          'The machine waits, and nothing is lost: the request is held up for so many milliseconds, or with `applied` its answer. Absent: it is lost',
+          'The request is only held up for so many milliseconds, or with `applied` its answer; the machine waits as long as for any call. Absent: it is lost',
         ),
       refused: z
         .literal(true)

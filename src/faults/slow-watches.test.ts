@@ -40,8 +40,31 @@ test('afterwards it is as quick as the others', () => {
   expect(played(slow, start(3_000)).lateMs).toBe(0)
 })
 
-test('one that is over before its first message has come is witnessed too', () => {
-  expect(played({ ...slow, forMs: 100 }, start(3_000)).seen).toEqual(['seen', 'seen'])
+test('it lasts about as long as it says, and the cluster settles only once all has been told', () => {
+  const { seen, lateMs, events } = played({ ...slow, delayMs: 25_000 }, start(1_500))
+  const [applied, mended] = ['step.applied', 'step.mended'].map(
+    (kind) => events.find((event) => event.kind === kind)!.at,
+  )
+  expect(mended! - applied!).toBeLessThan(slow.forMs + QUICK.callTimeoutMs / 2)
+  expect([seen, lateMs]).toEqual([['seen', 'seen'], 25_000])
+})
+
+test('a slow link that outlasts it is not taken for it', () => {
+  const link = { when: { at: 0 }, do: 'slow-link', machine: 'm2', delayMs: 100, forMs: 14_500 } as const
+  expect(played({ ...slow, delayMs: 100, forMs: 100 }, link, start(0)).seen).not.toContain('unseen')
+})
+
+test('systemd may start a destroyed unit again on a machine that has yet to hear of that', () => {
+  const unit = { machine: 'm0', unit: 'b.service' }
+  const restarts =
+    '[Service]\nExecStart=/usr/bin/app --exit 1 --after-ms 7000\nRestart=always\n[X-Fleet]\nMachineID=m2\n'
+  const { events } = played(
+    start(0),
+    { when: { at: 0 }, do: 'start-unit', ...unit, file: restarts },
+    { ...slow, when: { at: 1_000 }, delayMs: 9_000 },
+    { when: { at: 1_100 }, do: 'destroy-unit', ...unit },
+  )
+  expect(events.filter((event) => event.kind === 'unit.up' && event.unit === unit.unit)).toHaveLength(2)
 })
 
 test('it says whose watches are slow', () => {

@@ -3,9 +3,10 @@
 // since there the machine's writes are as late as its news.
 
 import { z } from 'zod'
-import { askWatchTime } from '../machine/control.ts'
+import { askWatchTime, type TimedWatch } from '../machine/control.ts'
 import type { Tuning } from '../machine/tuning.ts'
-import type { Program } from '../runtime/operation.ts'
+import { type Program, sleep } from '../runtime/operation.ts'
+import type { Json } from '../runtime/wire.ts'
 import { forMsField, machineField } from '../steps/fields.ts'
 import { noMembers } from '../steps/missing.ts'
 import { slowWatches } from '../worlds/world.ts'
@@ -45,18 +46,28 @@ export const slowWatchesFault: Fault<SlowWatches> = {
       *mend() {
         yield* slowWatches(step.machine, 0)
       },
-      ended: () => untilSeen(tuning, () => timed(step, 'quick', tuning)),
+      *ended() {
+        yield* sleep(step.delayMs) // it is over when the last of what it has held up has come
+        return yield* untilSeen(tuning, () => timed(step, 'quick', tuning))
+      },
     }
   },
 }
 
-/** The machine makes a watch, the way that its programs go, and asks how far that has come. */
+/**
+ * The machine makes a watch, the way that its programs go, and asks how far that has come. It does not wait for the whole delay: the fault
+ * would last that much longer.
+ */
 function* timed({ machine, delayMs }: SlowWatches, expected: 'slow' | 'quick', tuning: Tuning): Program<Observation> {
-  const outcome = yield* askWatchTime(machine, delayMs + tuning.callTimeoutMs, tuning.callTimeoutMs)
+  const withinMs = Math.min(delayMs, Math.ceil(tuning.callTimeoutMs / 4))
+  const outcome = yield* askWatchTime(machine, withinMs, tuning.callTimeoutMs)
   if (outcome.kind !== 'ok') return { verdict: 'inconclusive', evidence: `${machine} was not there to ask` }
-  const ms = outcome.value
-  if (typeof ms !== 'number')
-    return { verdict: 'inconclusive', evidence: `a watch of ${machine}: ${JSON.stringify(ms)}` }
-  const is = ms >= delayMs ? 'slow' : 'quick'
-  return { verdict: is === expected ? 'seen' : 'unseen', evidence: `a watch of ${machine} answers in ${ms} ms` }
+  const { value } = outcome
+  if (!isTimed(value)) return { verdict: 'inconclusive', evidence: `a watch of ${machine}: ${JSON.stringify(value)}` }
+  const evidence = `a watch of ${machine} ${value.answers ? 'answers' : 'does not answer'} within ${withinMs} ms`
+  if (value.answers === (expected === 'quick')) return { verdict: 'seen', evidence }
+  // the way to the store may be slow by itself
+  return { verdict: !value.answers && 2 * value.madeInMs >= withinMs ? 'inconclusive' : 'unseen', evidence }
 }
+
+const isTimed = (value: Json): value is TimedWatch => typeof value === 'object' && value !== null && 'answers' in value

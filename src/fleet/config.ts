@@ -21,7 +21,7 @@ export interface FleetTuning {
   readonly fenceMs: number
   /** How long a machine that reboots may take to stop its units. */
   readonly drainMs: number
-  /** How many keys of the registry a daemon reads in one call. Absent: as many as fit into an answer of the store. */
+  /** How many keys a daemon reads in one call when it fills its cache. Absent: as many as fit into an answer of the store. */
   readonly pageKeys?: number | undefined
 }
 

@@ -33,7 +33,8 @@ export function expectedOf({ topology, steps, expect }: Schedule): Expected {
     locks: byNumber(steps, (step) => askedOfLock(step, topology)),
     reboots: byNumber(steps, (step) => (step.do === 'operator-reboot' ? step.machine : undefined)),
     hungServers: byNumber(steps, hungServer),
-    lingersMs: byNumber(steps, lingersMs),
+    slowWatches: byNumber(steps, (step) => (step.do === 'slow-watches' ? step.machine : undefined)),
+    lingersMs: byNumber(steps, (step) => (step.do === 'lose-answer' ? (step.lateMs ?? step.heldMs) : undefined)),
     configures: givenConfs(steps),
   }
 }
@@ -56,11 +57,6 @@ function askedOfLock(step: Step, topology: Topology): AskedOfLock | undefined {
     machine: step.machine,
     isDone: ({ holders }) => !holders.includes(step.machine),
   }
-}
-
-function lingersMs(step: Step): number | undefined {
-  if (step.do === 'slow-watches') return step.delayMs
-  return step.do === 'lose-answer' ? (step.lateMs ?? step.heldMs) : undefined
 }
 
 function hungServer(step: Step): string | undefined {

@@ -34,7 +34,7 @@ export interface Controlled {
   readonly tryStart: () => Program<Answer>
   /** Makes a call that changes nothing, and says whether it was answered. */
   readonly tryCall: (calls: Calls) => Program<Json>
-  /** Makes a watch, and says how long that took to answer, if no longer than this. */
+  /** Makes a watch, and says whether that answered within so many milliseconds. */
   readonly timeWatch: (withinMs: number) => Program<Json>
   /** A daemon crashes and stays down, or is started again. */
   readonly crash: (daemon: Daemon) => Program<Answer>
@@ -126,8 +126,10 @@ export const askStart = (machine: MachineId, withinMs: number): Call<Outcome<Jso
 export const askCall = (machine: MachineId, calls: Calls, withinMs: number): Call<Outcome<Json>> =>
   request(machine, CONTROL, `try ${calls}`, withinMs)
 
+export type TimedWatch = { readonly answers: boolean; readonly madeInMs: number }
+
 /**
- * How long a new watch of a machine takes to answer. `ok` with an object that has an `error`: longer than `withinMs`, or there is none.
+ * Whether a new watch of a machine answers within `withinMs`. `ok` with an object that has an `error`: there is none.
  * @param callMs how long each call around that may take
  */
 export const askWatchTime = (machine: MachineId, withinMs: number, callMs: number): Call<Outcome<Json>> =>

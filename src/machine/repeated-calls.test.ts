@@ -6,8 +6,8 @@ import { countingPorts } from './repeated-calls.ts'
 
 type Made = readonly [port: string, request: unknown]
 
-const read = (key: string): Made => [STORE_PORT, { request: { kind: 'range', key } }]
-const WATCH: Made = [STORE_PORT, { request: { kind: 'watch', key: 'a' } }]
+const read = (key: string): Made => [STORE_PORT, { request: { kind: 'range', key }, options: {} }]
+const WATCH: Made = [STORE_PORT, { request: { kind: 'watch', key: 'a' }, options: {} }]
 const RESPONSE: Made = [WIRE_PORT, { kind: 'respond', token: 1, body: null }]
 
 /** What is told of 200 rounds of these calls, each so long after the one before. */

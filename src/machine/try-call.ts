@@ -6,7 +6,7 @@ import { now, type Outcome, type Program, receive } from '../runtime/operation.t
 import { type Json, request } from '../runtime/wire.ts'
 import { cancelWatch, range, requestProgress, watch, type WatchMessage } from '../store/contract.ts'
 import { writeFile } from '../updates/engine/ports.ts'
-import { type Calls, CONTROL } from './control.ts'
+import { type Calls, CONTROL, type TimedWatch } from './control.ts'
 import { neverWritten, PROBE } from './store-room.ts'
 
 /** `ok`, or an object that has an `error`: why the call was not answered. */
@@ -28,15 +28,16 @@ function* tried(machine: string, calls: Calls, withinMs: number): Program<Outcom
   }
 }
 
-/** The milliseconds in which a new watch says how far it has come, or an object that has an `error`. */
+/** Whether a new watch says in time how far it has come, and how long it took to make; or an object that has an `error`. */
 export function* timeWatch(withinMs: number): Program<Json> {
   const mailbox = new Mailbox<WatchMessage>()
+  const askedAt = yield* now()
   const made = yield* watch({ key: PROBE, mailbox })
   if (made.kind !== 'ok') return { error: made.reason }
-  const askedAt = yield* now()
+  const madeAt = yield* now()
   yield* requestProgress(made.value)
-  const heard = yield* receive(mailbox, withinMs)
-  const ms = Math.ceil((yield* now()) - askedAt)
+  const heard = yield* receive(mailbox, Math.max(0, madeAt + withinMs - (yield* now())))
   yield* cancelWatch(made.value)
-  return heard.kind === 'message' && heard.message.kind === 'progress' ? ms : { error: 'it does not say how far it is' }
+  if (heard.kind === 'message' && heard.message.kind !== 'progress') return { error: `it is ${heard.message.kind}` }
+  return { answers: heard.kind === 'message', madeInMs: Math.ceil(madeAt - askedAt) } satisfies TimedWatch
 }

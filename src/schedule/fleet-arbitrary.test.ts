@@ -40,7 +40,7 @@ describe('drawn schedules with fleet', () => {
         for (const { fleet } of topology.machines) if (fleet) expect(['a', 'b']).toContain(fleet.metadata['zone'])
         expect(steps[0]?.do).toMatch(MADE)
         expect(steps[0]?.when).toEqual({ at: expect.any(Number) })
-        expect([QUICK_FLEET, REALISTIC_FLEET]).toContain(tuning.fleet)
+        expect([QUICK_FLEET, REALISTIC_FLEET]).toContainEqual({ ...tuning.fleet, pageKeys: undefined })
       }),
     )
   })

@@ -26,7 +26,13 @@ export function byOldNews({ topology, tuning, steps }: Schedule, chance: number)
   const ttlMs = 1_000 * fleet.ttlSeconds
   const delayMs = callTimeoutMs + below(ttlMs)
   const at = 2 * callTimeoutMs + below(4 * callTimeoutMs)
-  const slow = (id: string, forMs: number): Step => ({ when: { at }, do: 'slow-watches', machine: id, delayMs, forMs })
+  const slow = (id: string, forMs: number): Step => ({
+    when: { at },
+    do: 'slow-watches',
+    machine: id,
+    delayMs,
+    forMs: delayMs + forMs,
+  })
   const started = pick(steps.filter((step) => step.do === 'start-unit'))
   if (started && below(2) === 0) {
     const afterMs = below(delayMs)

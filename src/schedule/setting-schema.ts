@@ -139,7 +139,9 @@ export const tuningSchema = z.strictObject({
         .min(1)
         .max(500)
         .optional()
-        .describe('How many keys of the registry a daemon reads in one call, 500 unless it is given'),
+        .describe(
+          'How many keys a daemon reads in one call when it fills its copy of the registry, 500 unless it is given',
+        ),
     })
     .optional()
     .describe('The times of fleet, needed where a machine runs units. Absent: there are none'),

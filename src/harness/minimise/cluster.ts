@@ -224,5 +224,8 @@ const LATENCIES_MS = 50
 function scaled(step: Step, by: number): Step {
   const time = (ms: number): number => Math.max(Math.min(ms, LATENCIES_MS), Math.round(ms * by))
   const when = 'at' in step.when ? { at: time(step.when.at) } : { ...step.when, plusMs: time(step.when.plusMs) }
+  if (step.do === 'slow-watches') return { ...step, when, forMs: time(step.forMs), delayMs: time(step.delayMs) }
+  if (step.do === 'lose-answer' && step.heldMs)
+    return { ...step, when, forMs: time(step.forMs), heldMs: time(step.heldMs) }
   return 'forMs' in step && step.forMs !== undefined ? { ...step, when, forMs: time(step.forMs) } : { ...step, when }
 }

@@ -3,14 +3,14 @@ import { held, type Invariant, violated } from '../invariant.ts'
 import { eventsOf } from '../history/kinds.ts'
 import { clock } from '../history/clock.ts'
 import { behindMs, fleetIdOf, registryAt, registryOf, unitOf, versionsDuring } from './registry-history.ts'
-import { stoodStill } from '../history/stood-still.ts'
+import { stoodStill, watchedSlowly } from '../history/stood-still.ts'
 import type { Violation } from '../verdict.ts'
 import type { View } from '../history/view.ts'
 
 /**
  * Judged when a machine claims a unit, and when a main process comes up. On a machine that is cut off, systemd may restart a
- * destroyed unit until the lease expires. A frozen machine cannot hear of the destruction, and a global unit needs no lease.
- * Source: coreos/fleet #720, #866.
+ * destroyed unit until the lease expires. A frozen machine cannot hear of the destruction, nor one whose watches are slow,
+ * and a global unit needs no lease. Source: coreos/fleet #720, #866.
  */
 export const noUnitAfterDestroy: Invariant = {
   id: 'no-unit-after-destroy',
@@ -55,7 +55,7 @@ function startedAfter(view: View): Violation | undefined {
       const job = snapshot.jobs.get(name)
       return job !== undefined && (job.unit === undefined || job.unit.hash === hash)
     })
-    if (existed !== undefined || stoodStill(view, machine, from, at)) continue
+    if (existed !== undefined || stoodStill(view, machine, from, at) || watchedSlowly(view, machine, from, at)) continue
     const since = clock(goneSince(view, name, hash, at))
     return {
       says: `${machine} started ${name} at ${clock(at)}, though it had been destroyed at ${since}.`,

@@ -90,6 +90,8 @@ export interface Expected {
   readonly reboots: ReadonlyMap<number, MachineId>
   /** The server that a step makes stand still, by the step's number. Of machines the world tells that. */
   readonly hungServers: ReadonlyMap<number, MachineId>
+  /** The machine whose watches a step slows, by the step's number. */
+  readonly slowWatches: ReadonlyMap<number, MachineId>
   /** How long after the end of a fault calls may arrive that it has held up, by the step's number. In milliseconds. */
   readonly lingersMs: ReadonlyMap<number, number>
   /** What operators configure machines with, by the step's number. Undefined: nobody knows. */
@@ -110,6 +112,7 @@ export const NOTHING_EXPECTED: Expected = {
   locks: new Map(),
   reboots: new Map(),
   hungServers: new Map(),
+  slowWatches: new Map(),
   lingersMs: new Map(),
   configures: undefined,
 }

@@ -1,7 +1,8 @@
-// A machine or a server that stood still hears late of what happened meanwhile.
+// A machine or a server that stood still hears late of what happened meanwhile, and so does one whose watches are slow.
 
 import type { MachineId } from '../../history/event.ts'
-import { eventsAmong } from './kinds.ts'
+import { appliedOf } from './applied.ts'
+import { eventsAmong, eventsOf } from './kinds.ts'
 import { memoised } from './memo.ts'
 import type { View } from './view.ts'
 
@@ -28,6 +29,14 @@ const spellsOf = memoised((view): readonly Spell[] => {
 /** Did the machine stand still at any moment between the two? */
 export const stoodStill = (view: View, machine: MachineId, from: number, until: number): boolean =>
   spellsOf(view).some((spell) => spell.machine === machine && spell.from <= until && spell.until >= from)
+
+/** Were its watches slow at any moment between the two? It keeps its session, so nothing limits how far behind it is. */
+export const watchedSlowly = (view: View, machine: MachineId, from: number, until: number): boolean =>
+  [...view.expected.slowWatches].some(([step, slowed]) => {
+    if (slowed !== machine || (appliedOf(view).get(step)?.at ?? Infinity) > until) return false
+    const end = eventsOf(view, 'step.witnessed').find((event) => event.step === step && event.what === 'end')
+    return (end?.at ?? Infinity) >= from
+  })
 
 /** Since when the machine has had so many milliseconds by `at`: the time in which it stood still does not count. */
 export function ranFor(view: View, machine: MachineId, ms: number, at: number): number {

@@ -121,10 +121,14 @@ export class EtcdStore implements Disposable {
     const { kernel, watchDelayMs } = this.#options
     const { channel } = asking
     const ended = channel.use()
-    const line = new DelayLine((message: WatchMessage) => kernel.deliver(request.mailbox, message))
-    const watch = new EtcdWatch(
+    let hasToldEnd = false
+    const line = new DelayLine((message: WatchMessage) => {
+      if (hasToldEnd || !watch.ended) kernel.deliver(request.mailbox, message) // else it was cancelled meanwhile
+    })
+    const watch: EtcdWatch = new EtcdWatch(
       (message) => {
         channel.hear()
+        hasToldEnd ||= message.kind === 'broken' || message.kind === 'compacted'
         line.send(message, watchDelayMs?.() ?? 0)
       },
       () => {
