@@ -38,8 +38,8 @@ const seed = Number(values.seed)
 const LEFT_OUT =
   /\.test\.|fixture|sample-|fleet\/(?:ctl|api|manager)\/|locksmith\/ctl|openapi|template|remark|conf\/(?:check|misread|written)/
 
-/** `moot`: the schedule that was found breaks a promise without the mistake too, and says nothing of it. */
-type Fate = 'found' | 'survived' | 'stillborn' | 'moot'
+/** `moot`: the schedule that was found breaks a promise without the mistake too, and says nothing of it. `hung`: see LONGEST_MS. */
+type Fate = 'found' | 'survived' | 'stillborn' | 'moot' | 'hung'
 
 export interface Tried extends Mutant {
   readonly fate: Fate
@@ -51,6 +51,9 @@ export interface Tried extends Mutant {
 
 const stopped = new AbortController()
 
+/** A hunt stops a platform that computes for ever, but trusts the reference, which is where these mistakes are. Shrinking takes time too. */
+const LONGEST_MS = 1_000 * (2 * Number(values.seconds) + 120)
+
 /** Started in a process of its own, with the mistake in the code; undefined: as the code is. */
 async function started(mutant: Mutant | undefined, script: string, args: readonly string[]) {
   const hook = mutant ? ['--import', pathToFileURL(join(root, 'scripts/mutants/hook.ts')).href] : []
@@ -58,6 +61,7 @@ async function started(mutant: Mutant | undefined, script: string, args: readonl
   const child = spawn(process.execPath, [...hook, join(root, script), ...args], {
     env,
     stdio: ['ignore', 'pipe', 'ignore'],
+    ...{ timeout: LONGEST_MS, killSignal: 'SIGKILL' },
   })
   let said = ''
   child.stdout.on('data', (text) => (said += String(text)))
@@ -66,7 +70,7 @@ async function started(mutant: Mutant | undefined, script: string, args: readonl
   stopped.signal.addEventListener('abort', stop)
   const code = await new Promise<number | null>((done) => child.on('close', done))
   stopped.signal.removeEventListener('abort', stop)
-  return { code, said }
+  return { code, said, isOverdue: child.killed && !stopped.signal.aborted }
 }
 
 async function hunted(mutant: Mutant, out: string): Promise<Tried> {
@@ -81,7 +85,14 @@ async function hunted(mutant: Mutant, out: string): Promise<Tried> {
     '1',
     '--first',
   ]
-  const { code, said } = await started(mutant, 'src/cli/main.ts', ['hunt', '--json', '--out', out, ...budget])
+  const { code, said, isOverdue } = await started(mutant, 'src/cli/main.ts', [
+    'hunt',
+    '--json',
+    '--out',
+    out,
+    ...budget,
+  ])
+  if (isOverdue) return { ...mutant, fate: 'hung' }
   if (code === 0 || code === 4) return { ...mutant, fate: 'survived', difference: await compared(mutant) }
   if (code !== 1) return { ...mutant, fate: 'stillborn' }
   const result = JSON.parse(said) as { hunt: { violated: string[] }; origin?: { run: number } }
@@ -183,6 +194,7 @@ async function work(): Promise<void> {
       found: `found by ${ended.invariant} in schedule ${ended.run}`,
       survived: reasonOf(ended),
       stillborn: 'stillborn',
+      hung: `not judged: the hunt had not ended after ${LONGEST_MS / 1_000} s`,
       moot: `not judged: schedule ${ended.run} breaks ${ended.invariant} without it too`,
     }[ended.fate]
     console.log(`${String(index + 1).padStart(3)}  ${where}  ${mutant.mistake}: ${what}`)
@@ -192,6 +204,6 @@ await Promise.all(Array.from({ length: Number(values.cores) }, work))
 rmSync(folder, { recursive: true, force: true })
 const of = (fate: Fate): number => tried.filter((each) => each.fate === fate).length
 console.log(
-  `${of('found')} found, ${of('survived')} survived, ${of('stillborn')} never began, ${of('moot')} not judged; reports/mutants.json has them`,
+  `${of('found')} found, ${of('survived')} survived, ${of('stillborn')} never began, ${of('moot') + of('hung')} not judged; reports/mutants.json has them`,
 )
 if (stopped.signal.aborted) process.exitCode = 130
