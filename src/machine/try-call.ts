@@ -37,7 +37,8 @@ export function* timeWatch(withinMs: number): Program<Json> {
   const madeAt = yield* now()
   yield* requestProgress(made.value)
   const heard = yield* receive(mailbox, Math.max(0, madeAt + withinMs - (yield* now())))
+  const isInTime = (yield* now()) - madeAt <= withinMs // the machine may have stood still
   yield* cancelWatch(made.value)
   if (heard.kind === 'message' && heard.message.kind !== 'progress') return { error: `it is ${heard.message.kind}` }
-  return { answers: heard.kind === 'message', madeInMs: Math.ceil(madeAt - askedAt) } satisfies TimedWatch
+  return { answers: heard.kind === 'message' && isInTime, madeInMs: Math.ceil(madeAt - askedAt) } satisfies TimedWatch
 }

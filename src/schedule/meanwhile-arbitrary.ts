@@ -9,8 +9,6 @@ import { isFault } from './kinds.ts'
 import type { Schedule, Step, When } from './schedule.ts'
 import { RESTART_MS, waysIn } from './ways.ts'
 
-type Pick = <T>(some: readonly T[]) => T | undefined
-
 /**
  * Some calls of one program are held up, on their way there or back. While one of them is, the program is started anew, or an operator asks
  * for something once more; where it is about the lock, for a reboot.
@@ -18,8 +16,9 @@ type Pick = <T>(some: readonly T[]) => T | undefined
  */
 export function meanwhile({ topology, tuning, steps }: Schedule, chance: number): readonly Step[] {
   const below = numbersFrom(chance + 92)
-  const pick: Pick = (some) => some[below(some.length)]
+  const pick = <T>(some: readonly T[]): T | undefined => some[below(some.length)]
   const ways = waysIn(topology)
+  // every cluster has the lock of the store: what it has beside that comes more often
   const way = pick([...ways, ...ways.filter(({ daemon }) => daemon !== 'lock daemon'), ...ways.slice(-1)])
   const among = way?.machines.filter((id) => way.daemon !== 'lock daemon' || reboots(topology).includes(id))
   const [machine, calls] = [pick(among ?? []), pick(way?.calls.filter(mayBeHeld) ?? [])]
