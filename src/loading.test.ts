@@ -31,7 +31,7 @@ function listedBy(listing: string, args: readonly string[]): readonly string[] {
 
 const loadedBy = (...args: readonly string[]): readonly string[] => listedBy(LISTING, args)
 
-const LIGHT = ['/src/cli', 'commander', 'picocolors', 'yocto-spinner', 'yoctocolors']
+const LIGHT = ['/src/cli', 'commander', 'picocolors']
 
 test.each(['--version', '--help', 'hunt --help'])('seatrial %s loads nothing but the command line', (typed) => {
   expect(loadedBy(path('cli/main.ts'), ...typed.split(' '))).toEqual(LIGHT)
@@ -41,6 +41,7 @@ const LOCKS = ['/src/locksmith', '/src/machine', '/src/runtime', '/src/store']
 
 test.each([
   ['help', LOCKS],
+  ['status --store v2 --endpoint http://127.0.0.1:1', [...LOCKS, '/src/worlds']],
   // and no compiler of Protocol Buffers either, which takes as long as all the rest
   ['status --endpoint http://127.0.0.1:1', [...LOCKS, '/src/worlds', '@grpc/grpc-js', '@js-sdsl/ordered-map']],
 ])('locksmithctl %s has no schedules, no simulation and no reports: a command loads no other', (typed, loads) => {

@@ -20,7 +20,8 @@ import { Interrupt } from '../interrupt.ts'
 import { runId, typed } from '../results.ts'
 import { openDirectory } from '../run-directory.ts'
 import { show, showFiles } from '../show.ts'
-import { paint, print, progress } from '../terminal.ts'
+import { progress } from '../progress.ts'
+import { paint, print } from '../terminal.ts'
 
 export interface CampaignOptions {
   readonly queue: string

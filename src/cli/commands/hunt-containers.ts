@@ -11,7 +11,8 @@ import { openServices, projectOf, placeOf, toldPlainly, triedServices } from '..
 import { EXIT, type ExitCode, UsageError } from '../exit.ts'
 import { Interrupt } from '../interrupt.ts'
 import { runId } from '../results.ts'
-import { paint, print, progress } from '../terminal.ts'
+import { progress } from '../progress.ts'
+import { paint, print } from '../terminal.ts'
 
 export interface HuntContainersOptions extends ContainerFlags {
   readonly seed?: number

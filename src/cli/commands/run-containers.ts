@@ -16,7 +16,8 @@ import { EXIT, type ExitCode } from '../exit.ts'
 import { Interrupt } from '../interrupt.ts'
 import { readText } from '../read-text.ts'
 import { runId } from '../results.ts'
-import { paint, print, progress } from '../terminal.ts'
+import { progress } from '../progress.ts'
+import { paint, print } from '../terminal.ts'
 import { isYaml, jsonOf } from '../yaml.ts'
 
 export interface RunContainersOptions extends ContainerFlags {

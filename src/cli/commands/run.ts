@@ -11,7 +11,7 @@ import { loadPlatform } from '../platforms.ts'
 import { type RecordedRun, recordRun } from '../record-run.ts'
 import { show } from '../show.ts'
 import { refuseTypos } from '../slips.ts'
-import { progress } from '../terminal.ts'
+import { progress } from '../progress.ts'
 import { readUnits } from '../units-folder.ts'
 import type { WorldName } from '../worlds.ts'
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from '@jest/globals'
 import { FAILURES } from '../../../store/contract.ts'
 import { AuthToken } from './access.ts'
-import { CallFailed } from './member-calls.ts'
+import { CallFailed } from './outcome.ts'
 import { judge } from './outcome.ts'
 
 /** A token, and how often it was asked for. */

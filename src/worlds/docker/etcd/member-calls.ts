@@ -7,20 +7,8 @@
 
 import { type Client, type ClientDuplexStream, Metadata, type ServiceError } from '@grpc/grpc-js'
 import { type AuthToken, isTokenRefused } from './access.ts'
+import { CallFailed } from './outcome.ts'
 import { type AnswerOf, definitionOf, type Method, type RequestOf, type Stream } from './protocol/methods.ts'
-
-/** A call that ended with another gRPC status than OK. */
-export class CallFailed extends Error {
-  override readonly name = 'CallFailed'
-  readonly code: number
-  readonly details: string
-
-  constructor(code: number, details: string, cause?: unknown) {
-    super(`${code}: ${details}`, { cause })
-    this.code = code
-    this.details = details
-  }
-}
 
 export type Conversation<S extends Stream> = ClientDuplexStream<RequestOf<S>, AnswerOf<S>>
 

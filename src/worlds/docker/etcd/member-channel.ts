@@ -8,7 +8,8 @@ import { readFileSync } from 'node:fs'
 import { createSecureContext, getCACertificates } from 'node:tls'
 import { type ChannelCredentials, Client, type ClientOptions, credentials } from '@grpc/grpc-js'
 import { AuthToken, type EtcdAccess, type EtcdTls, type EtcdUser, NOT_ENABLED } from './access.ts'
-import { CallFailed, MemberCalls } from './member-calls.ts'
+import { MemberCalls } from './member-calls.ts'
+import { CallFailed } from './outcome.ts'
 
 const CHANNEL_OPTIONS: ClientOptions = {
   // gRPC's own back-off after a refused connection grows from 1 s to 120 s and lives in the subchannel. The global pool

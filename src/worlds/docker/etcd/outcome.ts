@@ -21,7 +21,19 @@
 import { fail, unknown, type Outcome } from '../../../runtime/operation.ts'
 import { FAILURES, type StoreRequest } from '../../../store/contract.ts'
 import { isTokenRefused } from './access.ts'
-import { CallFailed } from './member-calls.ts'
+
+/** A call that ended with another gRPC status than OK. */
+export class CallFailed extends Error {
+  override readonly name = 'CallFailed'
+  readonly code: number
+  readonly details: string
+
+  constructor(code: number, details: string, cause?: unknown) {
+    super(`${code}: ${details}`, { cause })
+    this.code = code
+    this.details = details
+  }
+}
 
 export const SILENT = 'no answer in time'
 export const NO_ANSWER = unknown(SILENT)
