@@ -157,12 +157,14 @@ export const goneIn = memoised((view): ReadonlySet<MachineId> => {
   return gone
 })
 
-/** So many members are gone that the store never has a majority again. */
-function isStoreLost(view: View): boolean {
+const storeIn = memoised((view) => {
   const members = membersOf(view.topology)
   const left = members.filter((member) => !goneIn(view).has(member) && !hasYetToJoin(view, member))
-  return left.length < majorityOf(members.length)
-}
+  return { isLost: left.length < majorityOf(members.length) }
+})
+
+/** So many members are gone that the store never has a majority again. */
+const isStoreLost = (view: View): boolean => storeIn(view).isLost
 
 /** The member of a machine that was built anew is none until a majority of the others takes it in. */
 function hasYetToJoin(view: View, member: MachineId): boolean {

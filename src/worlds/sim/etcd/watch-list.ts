@@ -1,7 +1,7 @@
 // The watches of one member, in the order in which they were made, and which of them rest.
 
-import type { Watch } from '../../../store/contract.ts'
-import type { FanOut } from '../fan-out.ts'
+import type { Outlook } from '../../../runtime/mailbox.ts'
+import type { Watch, WatchMessage } from '../../../store/contract.ts'
 import type { Network } from '../network.ts'
 import { RestingWatches } from './resting-watches.ts'
 import type { RevisionNews } from './watch-messages.ts'
@@ -59,15 +59,20 @@ export class WatchList {
     const way = this.#network.fanOut(this.#streams.length)
     for (const resting of this.#together) resting.tell(news, way)
     this.#together = this.#together.filter(({ isEmpty }) => !isEmpty)
-    for (let place = 0; place < this.#streams.length; place++) {
-      if (this.#resting[place] === undefined) this.#tellOne(this.#streams[place], place, news, way)
+    for (
+      let place = this.#resting.indexOf(undefined);
+      place >= 0;
+      place = this.#resting.indexOf(undefined, place + 1)
+    ) {
+      const stream = this.#streams[place]
+      stream?.tell(news, way, place)
+      const outlook = stream?.restsAs
+      if (stream !== undefined && outlook !== undefined) this.#rest(stream, place, outlook)
     }
   }
 
-  #tellOne(stream: WatchStream | undefined, place: number, news: RevisionNews, way: FanOut): void {
-    stream?.tell(news, way, place)
-    const outlook = stream?.restsAs
-    if (stream === undefined || outlook?.join === undefined) return
+  #rest(stream: WatchStream, place: number, outlook: Outlook<WatchMessage>): void {
+    if (outlook.join === undefined) return
     const known = this.#together.filter(({ watch }) => isSameRange(watch, stream.watch))
     const company = outlook.join(known.map((resting) => resting.company))
     let resting = known.find((one) => one.company === company)
