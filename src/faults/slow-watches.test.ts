@@ -13,15 +13,10 @@ const slow = { when: { at: 0 }, do: 'slow-watches', machine: 'm2', delayMs: 700,
 const file = '[Service]\nExecStart=/usr/bin/app\n[X-Fleet]\nGlobal=true\n'
 const start = (at: number): Step => ({ when: { at }, do: 'start-unit', machine: 'm0', unit: 'a.service', file })
 
+const setting = { seatrial: 'schedule', version: 1, seed: 1 } as const
+
 function played(...steps: readonly Step[]) {
-  const schedule: Schedule = {
-    seatrial: 'schedule',
-    version: 1,
-    seed: 1,
-    topology: { machines },
-    tuning: fleetTimes(QUICK),
-    steps,
-  }
+  const schedule: Schedule = { ...setting, topology: { machines }, tuning: fleetTimes(QUICK), steps }
   const { recording, judgement } = runTrialNow(simWorld, schedule, reference)
   expect(judgement.verdict).toBe('holds')
   const seen = recording.events.flatMap((event) => (event.kind === 'step.witnessed' ? [event.verdict] : []))
@@ -52,6 +47,17 @@ test('it lasts about as long as it says, and the cluster settles only once all h
 test('a slow link that outlasts it is not taken for it', () => {
   const link = { when: { at: 0 }, do: 'slow-link', machine: 'm2', delayMs: 100, forMs: 14_500 } as const
   expect(played({ ...slow, delayMs: 100, forMs: 100 }, link, start(0)).seen).not.toContain('unseen')
+})
+
+test.each([
+  ['its end', { when: { at: 2_000 }, do: 'defragment', machine: 'm0', forMs: 30_000 }, ['seen', 'moot']],
+  ['its beginning', { when: { at: 0 }, do: 'defragment', machine: 'm0', forMs: 4_000 }, ['moot', 'seen']],
+] as const)('a member that makes a watch and tells it nothing is no witness of %s', (_, stalled, seen) => {
+  const steps = [stalled, { ...slow, machine: 'm0', when: { at: 10 } }]
+  const schedule = { ...setting, topology: cluster({ both: 1 }), tuning: { ...QUICK, stormMs: 60_000 }, steps }
+  const { events } = runTrialNow(simWorld, schedule, reference).recording
+  const own = events.flatMap((event) => (event.kind === 'step.witnessed' && event.step === 2 ? [event.verdict] : []))
+  expect(own).toEqual(seen)
 })
 
 test('systemd may start a destroyed unit again on a machine that has yet to hear of that', () => {

@@ -42,7 +42,11 @@ export const slowWatchesFault: Fault<SlowWatches> = {
   *apply(step, { tuning }) {
     yield* slowWatches(step.machine, step.delayMs)
     return {
-      begun: () => timed(step, 'slow', tuning),
+      *begun() {
+        const first = yield* timed(step, 'slow', tuning)
+        // a machine's first call may be slow; to look for longer would make the fault last longer
+        return first.verdict === 'inconclusive' ? yield* timed(step, 'slow', tuning) : first
+      },
       *mend() {
         yield* slowWatches(step.machine, 0)
       },
@@ -65,9 +69,10 @@ function* timed({ machine, delayMs }: SlowWatches, expected: 'slow' | 'quick', t
   const { value } = outcome
   if (!isTimed(value)) return { verdict: 'inconclusive', evidence: `a watch of ${machine}: ${JSON.stringify(value)}` }
   const evidence = `a watch of ${machine} ${value.answers ? 'answers' : 'does not answer'} within ${withinMs} ms`
-  if (value.answers === (expected === 'quick')) return { verdict: 'seen', evidence }
-  // the way to the store may be slow by itself
-  return { verdict: !value.answers && 2 * value.madeInMs >= withinMs ? 'inconclusive' : 'unseen', evidence }
+  if (!value.answers && 2 * value.callMs >= withinMs) {
+    return { verdict: 'inconclusive', evidence: `${evidence}, but a call takes ${value.callMs} ms too` }
+  }
+  return { verdict: value.answers === (expected === 'quick') ? 'seen' : 'unseen', evidence }
 }
 
 const isTimed = (value: Json): value is TimedWatch => typeof value === 'object' && value !== null && 'answers' in value

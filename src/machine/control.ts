@@ -126,7 +126,8 @@ export const askStart = (machine: MachineId, withinMs: number): Call<Outcome<Jso
 export const askCall = (machine: MachineId, calls: Calls, withinMs: number): Call<Outcome<Json>> =>
   request(machine, CONTROL, `try ${calls}`, withinMs)
 
-export type TimedWatch = { readonly answers: boolean; readonly madeInMs: number }
+/** `callMs`: how long the slower of the calls around it took. */
+export type TimedWatch = { readonly answers: boolean; readonly callMs: number }
 
 /**
  * Whether a new watch of a machine answers within `withinMs`. `ok` with an object that has an `error`: there is none.

@@ -28,7 +28,7 @@ function* tried(machine: string, calls: Calls, withinMs: number): Program<Outcom
   }
 }
 
-/** Whether a new watch says in time how far it has come, and how long it took to make; or an object that has an `error`. */
+/** Whether a new watch says in time how far it has come, and how long calls take meanwhile; or an object that has an `error`. */
 export function* timeWatch(withinMs: number): Program<Json> {
   const mailbox = new Mailbox<WatchMessage>()
   const askedAt = yield* now()
@@ -36,9 +36,13 @@ export function* timeWatch(withinMs: number): Program<Json> {
   if (made.kind !== 'ok') return { error: made.reason }
   const madeAt = yield* now()
   yield* requestProgress(made.value)
+  // a member that is being defragmented makes a watch, and then answers neither that nor a read
+  const read = yield* range({ key: PROBE, serializable: true })
+  const callMs = Math.ceil(Math.max(madeAt - askedAt, (yield* now()) - madeAt))
   const heard = yield* receive(mailbox, Math.max(0, madeAt + withinMs - (yield* now())))
   const isInTime = (yield* now()) - madeAt <= withinMs // the machine may have stood still
   yield* cancelWatch(made.value)
+  if (read.kind !== 'ok') return { error: read.reason }
   if (heard.kind === 'message' && heard.message.kind !== 'progress') return { error: `it is ${heard.message.kind}` }
-  return { answers: heard.kind === 'message' && isInTime, madeInMs: Math.ceil(madeAt - askedAt) } satisfies TimedWatch
+  return { answers: heard.kind === 'message' && isInTime, callMs } satisfies TimedWatch
 }
