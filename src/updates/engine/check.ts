@@ -101,8 +101,9 @@ function* judged(run: EngineRun, offer: Offer): Program<Judgement> {
     const report = { event: failedWith(ERROR_CODE.rollback, version), kept: true }
     return { ...offered, why: 'the machine fell back from it before', report }
   }
-  // A server that offers the installed version missed the report that it was installed.
-  if (version === installed?.version) yield* reporter.progress(installedEvents(version))
+  // A server that offers the installed version missed the report that it was installed. It offers no more once it has heard, so the
+  // next engine must not find another update under way.
+  if (version === installed?.version && !memory.isBehind) yield* reporter.progress(installedEvents(version))
   if (installed !== null && (version === installed.version || !rules.replaces(version, installed.version))) {
     return { ...offered, why: `${installed.version} is installed and waits for the reboot` }
   }

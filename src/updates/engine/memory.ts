@@ -38,6 +38,11 @@ export class EngineMemory {
     return this.#prefs
   }
 
+  /** The disk has not taken the last change. */
+  get isBehind(): boolean {
+    return this.#isBehind
+  }
+
   /** From here on the engine goes by these. Says whether the disk has them. */
   *change(fields: Partial<EnginePrefs>): Program<boolean> {
     this.#prefs = { ...this.#prefs, ...fields }

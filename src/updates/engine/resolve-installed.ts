@@ -49,13 +49,13 @@ export function* resolveInstalled(run: EngineRun): Program<void> {
 
 /**
  * Records and reports the installed update once more, since the engine that installed it may have crashed before it did so. On
- * a later boot the server is not told: it may take the machine for one that fell back. It is told when it offers the update
- * again.
+ * a later boot the server is not told: it may take the machine for one that fell back. Nor while another update is under way: its
+ * answer "update in progress" would be taken to be about that one. It is told when it offers the update again.
  */
 function* awaitReboot(run: EngineRun, { slot, version, boot }: InstalledUpdate): Program<void> {
-  const { config } = run
+  const { config, memory } = run
   yield* record<UpdateFact>({ kind: 'update.installed', machine: config.machine, slot, version })
-  if (boot === config.boot) yield* save(run, installedEvents(version), {})
+  if (boot === config.boot && memory.prefs.underWay === null) yield* save(run, installedEvents(version), {})
 }
 
 function* save({ memory }: EngineRun, events: readonly RequestEvent[], fields: Partial<EnginePrefs>): Program<void> {
