@@ -68,6 +68,15 @@ export class LockStory extends Story {
     return this.#lock(machine, { operation: 'release', holder: machine }, released(this.#semaphore, machine))
   }
 
+  /** The store refuses the write. */
+  releaseInVain(machine: MachineId): this {
+    const attempt = this.next()
+    const does = { group: '', by: machine, base: this.#lockRevision, operation: 'release', holder: machine } as const
+    this.tell(machine, { kind: 'lock.attempt', attempt, ...does })
+    this.tell(machine, { kind: 'lock.attempt-ended', attempt, outcome: 'fail' })
+    return this
+  }
+
   setMax(max: number): this {
     return this.#lock('operator', { operation: 'set-max', max }, resized(this.#semaphore, max))
   }

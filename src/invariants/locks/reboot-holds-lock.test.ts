@@ -10,6 +10,10 @@ test('a machine cannot know that an operator has just freed its slot', () => {
   expect(verdictOn(holding().unlock('m0').wait(60_000)).kind).toBe('violated')
 })
 
+test('a release of its own that was refused has not taken its slot', () => {
+  expect(verdictOn(holding().releaseInVain('m0').unlock('m0')).kind).toBe('holds')
+})
+
 test('it knows what it has done itself, however short ago', () => {
   expect(verdictOn(holding().release('m0'))).toMatchObject({
     violation: { says: expect.stringContaining('it had given it back itself') },

@@ -51,11 +51,13 @@ function notHolding(view: View, reboot: Reboot): { says: string; events: readonl
   return own ? { says: `it had given it back itself at ${clock(own.at)}`, events: [own.id, lost.event.id] } : undefined
 }
 
-/** What the machine asked for after it had got the slot in this revision, and before its reboot. */
+/** What the machine asked for after it had got the slot in this revision, and before its reboot; unless it was refused. */
 const ownRelease = (view: View, { machine, group, started }: Reboot, revision: number) =>
   view.attempts.find(
-    ({ begun }) =>
+    ({ begun, ended }) =>
       begun.operation === 'release' &&
+      ended?.outcome !== 'fail' &&
+      ended?.outcome !== 'conflict' &&
       begun.by === machine &&
       begun.group === group &&
       begun.base >= revision &&
