@@ -36,10 +36,12 @@ export function byOldNews({ topology, tuning, steps }: Schedule, chance: number)
   const started = pick(steps.filter((step) => step.do === 'start-unit'))
   if (started && below(2) === 0) {
     const afterMs = below(delayMs)
+    // fleet's API turns a request away while its machine is behind
+    const [slowed, asked] = below(2) === 0 ? [[machine], through] : [others, machine]
     return [
-      ...(below(2) === 0 ? [machine] : others).map((id) => slow(id, afterMs + 2 * callTimeoutMs)),
-      { when: { at }, do: pick(UNDONE_BY) ?? 'stop-unit', machine: through, unit: started.unit },
-      { ...started, when: { at: at + afterMs }, machine: through },
+      ...slowed.map((id) => slow(id, afterMs + 2 * callTimeoutMs)),
+      { when: { at }, do: pick(UNDONE_BY) ?? 'stop-unit', machine: asked, unit: started.unit },
+      { ...started, when: { at: at + afterMs }, machine: asked },
     ]
   }
   const away: Step =
