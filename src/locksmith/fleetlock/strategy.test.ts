@@ -77,6 +77,7 @@ describe("the machine's side of FleetLock", () => {
   test.each([
     ['a refusal: at once', FULL, 60],
     ['no answer: once no request can be on its way any more', unknown('no answer in time'), 2_060],
+    ['a proxy that gave up: likewise', ok({ status: 504, body: '' }), 2_060],
   ])('a window that closes while the machine waits ends its asking, after %s', (_, answer, endsAt) => {
     const { asked, client } = scripted([answer, GRANTED])
     const isOpen = function* (): Program<boolean> {

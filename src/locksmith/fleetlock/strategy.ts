@@ -32,6 +32,12 @@ export interface FleetLockClient {
 /** The outcome of one request. `unheard`: no answer came; the server may have done it. */
 export type Reply = Understood | { readonly kind: 'unheard'; readonly reason: string }
 
+/** Bad Gateway and Gateway Timeout: a proxy has given up on the server, which may go on all the same. */
+const GIVEN_UP: ReadonlySet<number> = new Set([502, 504])
+
+const mayBeInFlight = (reply: Reply): boolean =>
+  reply.kind === 'unheard' || (reply.kind === 'refused' && GIVEN_UP.has(reply.status))
+
 /** Asks once. */
 export function* askOnce({ id, group, post }: FleetLockClient, operation: FleetLockOperation): Program<Reply> {
   const { path, body, headers } = requestOf(operation, id, group)
@@ -55,7 +61,7 @@ export function* reportSteadyUntilConfirmed(client: FleetLockClient): Program<nu
   for (let waitMs = client.backoffMs; ; waitMs = Math.min(2 * waitMs, client.backoffMaxMs)) {
     askedAt = yield* now()
     const reply = yield* askOnce(client, 'steady-state')
-    if (reply.kind === 'unheard') maybeInFlight = true
+    maybeInFlight ||= mayBeInFlight(reply)
     if (reply.kind === 'granted') break
     yield* sleepJittered(waitMs)
   }
@@ -88,7 +94,7 @@ export function* acquireUntilGranted(client: FleetLockClient, opening?: Opening)
       if ((yield* now()) - askedAt <= client.freshMs) return askedAt
       continue
     }
-    maybeInFlight = reply.kind === 'unheard'
+    maybeInFlight = mayBeInFlight(reply)
     if (opening === undefined) yield* sleepJittered(waitMs)
     else yield* firstOf({ rested: sleepJittered(waitMs), closed: opening.closed() })
     waitMs = Math.min(2 * waitMs, client.backoffMaxMs)
