@@ -61,7 +61,7 @@ async function started(mutant: Mutant | undefined, script: string, args: readonl
   const child = spawn(process.execPath, [...hook, join(root, script), ...args], {
     env,
     stdio: ['ignore', 'pipe', 'ignore'],
-    ...{ timeout: LONGEST_MS, killSignal: 'SIGKILL' },
+    ...(mutant && { timeout: LONGEST_MS, killSignal: 'SIGKILL' }),
   })
   let said = ''
   child.stdout.on('data', (text) => (said += String(text)))
