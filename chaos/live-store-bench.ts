@@ -9,7 +9,7 @@ import { STORE_PORT } from '../src/store/contract.ts'
 import type { StoreBench } from '../src/worlds/contracts/store.ts'
 import { EtcdStore, type EtcdStoreOptions } from '../src/worlds/docker/etcd/etcd-store.ts'
 
-export interface LiveMembers extends Pick<EtcdStoreOptions, 'access' | 'onFailure'> {
+export interface LiveMembers extends Pick<EtcdStoreOptions, 'access' | 'onFailure' | 'watchDelayMs'> {
   readonly names: readonly string[]
   urlOf(member: string): string
   close(): Promise<void>

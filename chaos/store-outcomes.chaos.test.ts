@@ -4,7 +4,7 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from '@jest/globals'
 import { Mailbox } from '../src/runtime/mailbox.ts'
 import { fail, now, ok, type Outcome, type Program, receive, type Received, sleep } from '../src/runtime/operation.ts'
-import { put, range, watch, type WatchMessage } from '../src/store/contract.ts'
+import { cancelWatch, put, range, watch, type WatchMessage } from '../src/store/contract.ts'
 import { brief, good, next } from '../src/worlds/contracts/store/bench.ts'
 import { EtcdMembers } from './etcd-members.ts'
 import { type LiveStoreBench, liveStoreBench } from './live-store-bench.ts'
@@ -23,13 +23,13 @@ const UNREACHABLE = { kind: 'fail', reason: 'unreachable' }
 describe('outcomes on real members', () => {
   let members: EtcdMembers
   let bench: LiveStoreBench
+  const reached = () => ({ names: members.names, urlOf: (name: string) => members.urlOf(name), close: async () => {} })
   beforeAll(async () => {
     members = await EtcdMembers.start(ELECTION_MS)
   }, OPEN_WITHIN_MS)
   beforeEach(async () => {
     await Promise.all(members.names.map((name) => members.healthy(name)))
-    const { names } = members
-    bench = liveStoreBench({ names, urlOf: (name) => members.urlOf(name), close: async () => {} })
+    bench = liveStoreBench(reached())
   }, OPEN_WITHIN_MS)
   afterAll(() => members?.close(), OPEN_WITHIN_MS)
 
@@ -188,6 +188,18 @@ describe('outcomes on real members', () => {
     }
     await members.thaw('m2')
     expect(await patient).toMatchObject({ kind: 'ok' })
+  })
+
+  story('a slow watch that is cancelled after its member has died tells nothing more', async () => {
+    const told = Promise.withResolvers<void>()
+    const watchDelayMs = (): number => (told.resolve(), 1_000)
+    const slow = liveStoreBench({ ...reached(), watchDelayMs })
+    const mailbox = new Mailbox<WatchMessage>()
+    const id = await slow.run(good(watch({ key: 'slow', mailbox }, { member: 'm3' })))
+    await Promise.all([members.kill('m3'), told.promise.then(() => slow.run(single(cancelWatch(id))))])
+    const later = await slow.run(heard(mailbox, 1_500))
+    await Promise.all([members.revive('m3'), slow.close()])
+    expect(later).toEqual({ kind: 'deadline' })
   })
 
   story('a watch whose member dies says so, and goes on elsewhere without a gap', async () => {

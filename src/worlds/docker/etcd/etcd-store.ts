@@ -58,6 +58,8 @@ export class EtcdStore implements Disposable {
   readonly #options: EtcdStoreOptions
   readonly #channels = new Map<string, MemberChannel>()
   readonly #watches = new Map<WatchId, EtcdWatch>()
+  /** Watches whose end has not been delivered, and that nobody has cancelled. What a slow one has told outlasts it. */
+  readonly #wanted = new Set<WatchId>()
   readonly #askings = new Map<AbortController, NodeJS.Timeout>()
   #lastWatch = 0
 
@@ -76,12 +78,14 @@ export class EtcdStore implements Disposable {
     for (const channel of this.#channels.values()) channel.close()
     this.#askings.clear()
     this.#watches.clear()
+    this.#wanted.clear()
     this.#channels.clear()
   }
 
   #serve({ request, options }: StoreEnvelope, reply: Reply): void {
     switch (request.kind) {
       case 'cancel-watch':
+        this.#wanted.delete(request.watch)
         this.#watches.get(request.watch)?.cancel()
         return reply.answer(ok(undefined))
       case 'progress': {
@@ -121,14 +125,19 @@ export class EtcdStore implements Disposable {
     const { kernel, watchDelayMs } = this.#options
     const { channel } = asking
     const ended = channel.use()
-    let hasToldEnd = false
+    this.#wanted.add(id)
+    const cancel = (): void => {
+      this.#wanted.delete(id)
+      watch.cancel()
+    }
     const line = new DelayLine((message: WatchMessage) => {
-      if (hasToldEnd || !watch.ended) kernel.deliver(request.mailbox, message) // else it was cancelled meanwhile
+      if (!this.#wanted.has(id)) return
+      if (message.kind === 'broken' || message.kind === 'compacted') this.#wanted.delete(id)
+      kernel.deliver(request.mailbox, message)
     })
     const watch: EtcdWatch = new EtcdWatch(
       (message) => {
         channel.hear()
-        hasToldEnd ||= message.kind === 'broken' || message.kind === 'compacted'
         line.send(message, watchDelayMs?.() ?? 0)
       },
       () => {
@@ -136,16 +145,16 @@ export class EtcdStore implements Disposable {
         ended()
       },
     )
-    asking.signal.addEventListener('abort', () => watch.cancel(), { once: true })
+    asking.signal.addEventListener('abort', cancel, { once: true })
     const via = channel.calls(asking.signal)
     watch.open(request, via).then(
       () => {
         if (!watch.ended) this.#watches.set(id, watch)
         const wanted = reply.open
-        if (!asking.answer(ok(id)) || !wanted) watch.cancel() // nobody will ever know its number
+        if (!asking.answer(ok(id)) || !wanted) cancel() // nobody will ever know its number
       },
       (error: unknown) => {
-        watch.cancel()
+        cancel()
         asking.failed(error)
       },
     )

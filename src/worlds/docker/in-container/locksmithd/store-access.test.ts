@@ -14,16 +14,20 @@ const KEY = `/v2/keys/${semaphoreKey('')}`
 /** A member whose semaphore is this; every write succeeds but the first, which finds that there is one. */
 async function member(semaphore: Semaphore) {
   let [index, value] = [7, encode(semaphore)]
+  const written = Promise.withResolvers<string>()
   const server = createServer((request, response) => {
     void request.toArray().then((chunks) => {
       if (request.url?.includes('prevExist')) return response.writeHead(412).end('{"errorCode":105,"message":"exists"}')
-      if (request.method === 'PUT')
-        [index, value] = [index + 1, new URLSearchParams(chunks.join('')).get('value') ?? '']
+      if (request.method === 'PUT') {
+        ;[index, value] = [index + 1, new URLSearchParams(chunks.join('')).get('value') ?? '']
+        written.resolve(value)
+      }
       return response.end(JSON.stringify({ node: { value, modifiedIndex: index } }))
     })
   })
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
-  return { port: (server.address() as AddressInfo).port, [Symbol.dispose]: () => void server.close() }
+  const { port } = server.address() as AddressInfo
+  return { port, written: written.promise, [Symbol.dispose]: () => void server.close() }
 }
 
 async function told(semaphore: Semaphore, lost: LostAnswers | undefined, ...asked: readonly RequestInit[]) {
@@ -79,6 +83,22 @@ test('a slot is given back: the machine holds none any more', async () => {
 test('only who waits for the lock is said to: its first look was for a slot of its own', async () => {
   const { facts } = await told(take('m1'), undefined, CREATE, LOOK, LOOK)
   expect(facts.slice(2)).toEqual([{ kind: 'lock.busy', group: '', by: 'm0', holders: ['m1'] }])
+})
+
+test('a write that the fault has held up arrives after its daemon was told that nobody knows', async () => {
+  using etcd = await member(FRESH)
+  const waits: (() => void)[] = []
+  const how = { calls: 'writes', applied: false, heldMs: 2, callTimeoutMs: 1 } as const
+  const losses = {
+    inForce: () => ({ how, lost: 0 }),
+    ...{ count: () => {}, record: () => {}, random: () => 0 },
+    later: (ms: number, then: () => void) => (ms === how.heldMs ? void waits.push(then) : then()),
+  }
+  using access = new StoreAccess({ machine: 'm0', ports: [etcd.port], witness: new Witness('m0', () => {}), losses })
+  const [url] = await access.open()
+  await expect(fetch(`${url}${KEY}?prevIndex=7`, write(take('m0')))).rejects.toThrow()
+  for (const then of waits) then()
+  expect(await etcd.written).toBe(encode(take('m0')))
 })
 
 test('the fault lose-answer takes the answer of a write that was done', async () => {

@@ -13,6 +13,8 @@ import type { KeyRequest, Witness } from './witness.ts'
 
 const KEYS = '/v2/keys/'
 const HERE = '127.0.0.1'
+/** How long a member may take over a request for whose answer nobody waits. */
+const UNAWAITED_MS = 5_000
 
 export interface StoreAccessOptions {
   readonly machine: MachineId
@@ -67,7 +69,9 @@ export class StoreAccess implements Disposable {
     const hear = this.#options.witness.asks(request)
     const gone = new AbortController() // the daemon has ended, or does not wait any longer
     answer.on('close', () => gone.abort())
-    const outcome = await this.#lose(request, () => forward(port, asked, body, gone.signal))
+    // a request that a fault has held up arrives, whatever has become of who made it
+    const patience = (): AbortSignal => (gone.signal.aborted ? AbortSignal.timeout(UNAWAITED_MS) : gone.signal)
+    const outcome = await this.#lose(request, () => forward(port, asked, body, patience()))
     hear(outcome.kind === 'ok' ? ok(outcome.value.body.toString()) : outcome)
     if (outcome.kind !== 'ok') return void answer.destroy()
     answer.writeHead(outcome.value.status, outcome.value.headers).end(outcome.value.body)
