@@ -66,6 +66,10 @@ class Manager implements RunningManager {
     return this.#jobs.isToStart(name) || this.#units.get(name)?.run.starting === true
   }
 
+  isLeaving(name: UnitName): boolean {
+    return this.#units.get(name)?.leaving === true
+  }
+
   subscribe(mailbox = new Mailbox<'changed'>()): Mailbox<'changed'> {
     this.#subscribers.push(mailbox)
     return mailbox
