@@ -16,7 +16,7 @@ export function expectedOf({ topology, steps, expect }: Schedule): Expected {
   return {
     starts: byNumber(steps, (step) => (step.do === 'start-unit' ? step.unit : undefined)),
     notRunning: new Set(expect?.notRunning),
-    sound: publishedOnly(SOUND, steps),
+    sound: publishedAsOneOf(SOUND, steps),
     untrusted: publishedOnly(UNTRUSTED, steps),
     asked: byNumber(steps, (step) =>
       step.do === 'list' || ('unit' in step && 'machine' in step) ? step.machine : undefined,
@@ -91,6 +91,10 @@ const broughtFile = (unit: string, file: string): BroughtFile => ({
     }
   },
 })
+
+/** The releases that were always published as the same one of these. Another build replaces the file, and not what was declared. */
+const publishedAsOneOf = (as: readonly Behaviour[], steps: Schedule['steps']): ReadonlySet<string> =>
+  new Set(as.flatMap((behaviour) => [...publishedOnly([behaviour], steps)]))
 
 /** The releases that were only ever published as one of these. */
 function publishedOnly(as: readonly Behaviour[], steps: Schedule['steps']): ReadonlySet<string> {

@@ -5,7 +5,7 @@ import { goesDown } from './going-down.ts'
 import { heardBy } from '../history/clock-slack.ts'
 import { held, type Invariant, violated } from '../invariant.ts'
 import { clock } from '../history/clock.ts'
-import { registryOf, versionsSince } from './registry-history.ts'
+import { heardSince, registryOf, versionsDuring, versionsSince } from './registry-history.ts'
 import { isSystemdsOwn, type Stop, stopsIn } from './stops.ts'
 import { memoised } from '../history/memo.ts'
 import type { View } from '../history/view.ts'
@@ -31,6 +31,7 @@ export const unknownLeftAlone: Invariant = {
       if (last === undefined) continue
       if (known.some((version) => version.at <= at && version.snapshot.claims.get(unit) !== machine)) continue
       if (known.some(({ snapshot }) => saysStop(stop, snapshot)) || goesDown(view, stop)) continue
+      if (mayHaveHeardLate(view, stop)) continue
       const says = `${machine} stopped ${unit} at ${clock(at)}, though nobody could read what it was to be.`
       return violated({ says, at, events: [id, ...last.events.map((write) => write.id)] })
     }
@@ -64,6 +65,18 @@ function unreadableIn(view: View): ReadonlySet<string> {
 
 /** What nobody could read said nothing, whatever anybody made of it. */
 const saysStop = (stop: Stop, snapshot: Snapshot): boolean => !isUnknown(stop, snapshot) && !isToRun(stop, snapshot)
+
+/** A machine that is behind gets its claim, and hears only then of what was written before. */
+const mayHaveHeardLate = (view: View, stop: Stop): boolean =>
+  versionsDuring(view, heardSince(view, stop.at), stop.at).some(
+    ({ snapshot }) => isLaunchedThere(stop, snapshot) && saysStop(stop, snapshot),
+  )
+
+/** Else the time before its first start would excuse every stop. */
+function isLaunchedThere({ unit, machine }: Stop, { jobs }: Snapshot): boolean {
+  const job = jobs.get(unit)
+  return job?.target === machine && job.targetState === 'launched'
+}
 
 /** The revision at which the machine got its claim of the file that lies there; undefined: it has none. */
 function lastClaim(view: View, stop: Stop): number | undefined {
