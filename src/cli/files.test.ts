@@ -1,19 +1,19 @@
 // Files that were cut short, as by a full disk, a lost connection or a kill: at any byte they are read as what is whole of
 // them, or refused in one line that says which file, and where.
 
-import { mkdtempSync, rmSync, truncateSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, rmSync, symlinkSync, truncateSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals'
 import fc from 'fast-check'
-import { formatHistory } from '../history/codec.ts'
+import { formatHistory, formatLine } from '../history/codec.ts'
 import { QUICK_FLEET, QUICK_UPDATES } from '../machine/tuning.ts'
 import { formatResult } from '../reporting/result-codec.ts'
 import { violatedSample } from '../reporting/sample-result.ts'
 import { formatSchedule } from '../schedule/codec.ts'
 import type { Schedule } from '../schedule/schedule.ts'
 import { UsageError } from './exit.ts'
-import { readHistory, readPartialHistory, readResult, readSchedule } from './files.ts'
+import { inRun, readHistory, readPartialHistory, readResult, readSchedule, startsAs } from './files.ts'
 import { LONGEST_HISTORY, LONGEST_TEXT } from './read-text.ts'
 import { headerOf } from './run-directory.ts'
 
@@ -114,4 +114,37 @@ test('a file that is too long is refused before it is read', async () => {
   await expect(readSchedule(file)).rejects.toThrow(/long: 501 MB long, expected at most 500 MB$/)
   truncateSync(file, LONGEST_HISTORY + 1)
   await expect(readHistory(file)).rejects.toThrow(/long: 1,001 MB long, expected at most 1,000 MB$/)
+})
+
+describe('what a power cut or an editor has left', () => {
+  const history = formatHistory({ header: headerOf(result), events })
+  const put = (name: string, text: string | Buffer): string => {
+    writeFileSync(join(folder, name), text)
+    return join(folder, name)
+  }
+
+  test('a long history that ends in zeros is read as far as it is whole', async () => {
+    const [header, line] = [formatLine(headerOf(result)), formatLine(events[0]!)]
+    const file = put('zeros.jsonl', header + line.repeat(2_000) + '\0'.repeat(100))
+    expect((await readPartialHistory(file)).events).toHaveLength(2_000)
+  })
+
+  test('a history is known for one in UTF-16 too', () => {
+    expect(startsAs(put('wide.jsonl', Buffer.from(`\uFEFF${history}`, 'utf16le')), 'history')).toBe(true)
+  })
+
+  test('a field that is there twice is refused, since the first would be dropped', async () => {
+    const text = formatSchedule(schedule).replace(/\n}\n$/, ',\n"steps": []\n}\n')
+    await expect(readSchedule(put('twice.json', text))).rejects.toThrow(/line \d+: "steps" is there twice/)
+  })
+
+  test('a path that cannot be reached is refused in a line', async () => {
+    symlinkSync('loop.json', join(folder, 'loop.json'))
+    await expect(readResult(join(folder, 'loop.json'))).rejects.toThrow(/loop\.json: its links lead round in circles$/)
+  })
+
+  test('each file of a run stands for the run, and no other file does', () => {
+    const [own, report, other] = [put('history.jsonl', history), put('report.html', ''), put('notes.txt', '')]
+    expect([report, own, folder, other].map((path) => inRun(path, 'history.jsonl'))).toEqual([own, own, own, other])
+  })
 })

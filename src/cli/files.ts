@@ -1,9 +1,8 @@
 // Files that people name on the command line. What is wrong with one is said in one line: the file, the place, and what
 // was expected.
 
-import { closeSync, existsSync, openSync, readSync } from 'node:fs'
-import { stat } from 'node:fs/promises'
-import { dirname, join } from 'node:path'
+import { closeSync, openSync, readSync } from 'node:fs'
+import { basename, dirname, join } from 'node:path'
 import { type History, type HistoryHeader, HistoryInvalid, readLines } from '../history/codec.ts'
 import { parseResult, ResultInvalid } from '../reporting/result-codec.ts'
 import type { RunResult } from '../reporting/result.ts'
@@ -11,7 +10,7 @@ import { parseSchedule, parseStoredSchedule, ScheduleInvalid } from '../schedule
 import type { Schedule } from '../schedule/schedule.ts'
 import { UsageError } from './exit.ts'
 import { ownPromises } from './own-promises.ts'
-import { linesOf, readText } from './read-text.ts'
+import { linesOf, readText, statOf } from './read-text.ts'
 import { reasonOf, replaceFile } from './replace-file.ts'
 import { scheduleAt } from './scenarios.ts'
 import { withFiles } from './schedule-files.ts'
@@ -52,35 +51,48 @@ async function historyOf(file: string, how: Parameters<typeof readLines>[1]): Pr
 
 /** @param path a run's directory, or the `result.json` in one */
 export async function readResult(path: string): Promise<RunResult> {
-  return readAs(await inRun(path, 'result.json'), parseResult)
+  return readAs(inRun(path, 'result.json'), parseResult)
 }
 
 /** What a run that was killed left in its directory; undefined where it came to its end, or left nothing. */
 export async function readKilled(path: string): Promise<WithSchedule | undefined> {
-  const exists = (name: string) => stat(join(path, name)).then(Boolean, () => false)
-  if ((await exists('result.json')) || !(await exists('history.jsonl'))) return undefined
-  return readPartialHistory(join(path, 'history.jsonl'))
+  const history = join(runAt(path), 'history.jsonl')
+  if (statOf(inRun(path, 'result.json')) || !statOf(history)) return undefined
+  return readPartialHistory(history)
 }
 
 /** Whether a file begins as seatrial writes those of this kind, such as `history`. */
 export function startsAs(file: string, kind: string): boolean {
-  if (!existsSync(file)) return false
-  const open = openSync(file, 'r')
+  if (statOf(file)?.isFile() !== true) return false // what is read of a pipe is gone
+  let open: number | undefined
   try {
-    const bytes = Buffer.alloc(100)
-    const text = bytes.toString('utf8', 0, readSync(open, bytes))
-    return /^\uFEFF?\s*\{\s*"seatrial":\s*"([\w-]+)"/.exec(text)?.[1] === kind
+    open = openSync(file, 'r')
+    const bytes = Buffer.alloc(200)
+    // these are ASCII: what is left out is a byte-order mark, and the zeros of UTF-16
+    const text = bytes.toString('latin1', 0, readSync(open, bytes)).replaceAll(/[^!-~]/g, '')
+    return /^\{"seatrial":"([\w-]+)"/.exec(text)?.[1] === kind
   } catch {
-    return false // a directory, or what may not be read: whoever opens it is told
+    return false // it may not be read: whoever opens it is told
   } finally {
-    closeSync(open)
+    if (open !== undefined) closeSync(open)
   }
 }
 
-/** A run's directory stands for the file of this name in it. */
-export async function inRun(path: string, name: string): Promise<string> {
-  const found = await stat(path).catch(() => undefined)
-  return found?.isDirectory() ? join(path, name) : path
+/** The schedules in a run's directory: the one that was run, and the one that a hunt had drawn. */
+export const SCHEDULES: readonly string[] = ['schedule.json', 'drawn.json']
+export const REPORTS: readonly string[] = ['report.html', 'report.md', 'junit.xml', 'summary.txt']
+const OF_A_RUN = new Set([...SCHEDULES, 'history.jsonl', 'result.json', ...REPORTS])
+
+/** The directory of the run that this is one of the files of; any other path as it is. */
+export function runAt(path: string): string {
+  const isInRun = OF_A_RUN.has(basename(path)) && startsAs(join(dirname(path), 'history.jsonl'), 'history')
+  return isInRun && statOf(path)?.isFile() === true ? dirname(path) : path
+}
+
+/** A run's directory, and each of its files, stands for the file of this name in it. */
+export function inRun(path: string, name: string): string {
+  const run = runAt(path)
+  return statOf(run)?.isDirectory() === true ? join(run, name) : path
 }
 
 async function readAs<T>(file: string, parse: (text: string) => T): Promise<T> {

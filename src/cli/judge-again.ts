@@ -14,7 +14,7 @@ import { colour, print } from './terminal.ts'
 
 /** @param path a history, or a run's directory */
 export async function judgeAgain(path: string, options: { readonly json?: boolean }): Promise<ExitCode> {
-  const result = judged(path, await readHistory(await inRun(path, 'history.jsonl')), await ownPromises())
+  const result = judged(path, await readHistory(inRun(path, 'history.jsonl')), await ownPromises())
   if (options.json === true) print(escapedInJson(JSON.stringify(result.judgement, null, 2)))
   else print(terminalFormat.render(result, { colour }).trimEnd())
   return exitOf(result.judgement.verdict)

@@ -1,6 +1,6 @@
 // Texts from files that people name: in one piece, or line by line where a file may be long.
 
-import { closeSync, openSync, readFileSync, readSync, statSync } from 'node:fs'
+import { closeSync, openSync, readFileSync, readSync, type Stats, statSync } from 'node:fs'
 import { UsageError } from './exit.ts'
 import { textOf, TextUnreadable } from './text.ts'
 
@@ -15,8 +15,17 @@ export function readText(file: string): string {
   return reading(file, () => textOf(readFileSync(file)))
 }
 
+/** Undefined: nothing is there, or it cannot be reached. Whoever reads it is told which. */
+export function statOf(path: string): Stats | undefined {
+  try {
+    return statSync(path)
+  } catch {
+    return undefined
+  }
+}
+
 function refuseLonger(file: string, most: number): void {
-  const { size = 0 } = statSync(file, { throwIfNoEntry: false }) ?? {}
+  const { size = 0 } = statOf(file) ?? {}
   const mega = (bytes: number): string => `${Math.ceil(bytes / 1_000_000).toLocaleString('en')} MB`
   if (size > most) throw new UsageError(`${file}: ${mega(size)} long, expected at most ${mega(most)}`)
 }
@@ -35,13 +44,14 @@ export function* linesOf(file: string): Generator<string> {
     const decoder = new TextDecoder('utf-8', { fatal: true })
     const chunk = Buffer.alloc(CHUNK)
     let rest = ''
-    for (;;) {
+    for (let given = 0; ;) {
       const size = reading(file, () => readSync(open, chunk))
       if (size === 0) break
       const text = decoded(decoder, chunk.subarray(0, size))
-      if (text === undefined) return yield* readText(file).split('\n')
+      if (text === undefined) return yield* readText(file).split('\n').slice(given)
       const lines = (rest + text).split('\n')
       rest = lines.pop() ?? ''
+      given += lines.length
       yield* lines
     }
     yield rest
@@ -65,7 +75,14 @@ function reading<T>(file: string, read: () => T): T {
   } catch (cause) {
     if (cause instanceof TextUnreadable) throw new UsageError(`${file}: ${cause.message}`, { cause })
     const { code = String(cause) } = cause as NodeJS.ErrnoException
-    const why = code === 'ENOENT' ? 'there is no such file' : code === 'EISDIR' ? 'is a directory' : code
-    throw new UsageError(`${file}: ${why}`, { cause })
+    throw new UsageError(`${file}: ${REASONS[code] ?? code}`, { cause })
   }
+}
+
+const REASONS: Readonly<Record<string, string>> = {
+  ENOENT: 'there is no such file',
+  ENOTDIR: 'there is no such file',
+  EISDIR: 'is a directory',
+  EACCES: 'you may not read it',
+  ELOOP: 'its links lead round in circles',
 }

@@ -1,13 +1,13 @@
 // Files that a schedule names in place of their text: `"file": "@my-app@.service"`, relative to the schedule. From here on
 // the schedule has the text itself, so that whatever is written of its run can be played again anywhere.
 
-import { statSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { nameInfo } from '../fleet/unit-file/names.ts'
 import { UnitFileInvalid } from '../fleet/unit-file/parse.ts'
 import { parseTypedUnitFile } from '../fleet/unit-file/typed.ts'
 import type { Schedule, Step } from '../schedule/schedule.ts'
 import { UsageError } from './exit.ts'
+import { statOf } from './read-text.ts'
 
 export type ReadText = (path: string) => string
 
@@ -31,10 +31,9 @@ export function withFiles(schedule: Schedule, folder: string, read: ReadText): S
 
 /** In a folder: the unit's own file, or else that of its template. */
 function unitAt(path: string, unit: string): string {
-  const is = (each: string) => statSync(each, { throwIfNoEntry: false })
-  if (is(path)?.isDirectory() !== true) return path
+  if (statOf(path)?.isDirectory() !== true) return path
   const own = join(path, unit)
-  return is(own) === undefined ? join(path, nameInfo(unit)?.template ?? unit) : own
+  return statOf(own) === undefined ? join(path, nameInfo(unit)?.template ?? unit) : own
 }
 
 /** The text, if it is a unit file. */

@@ -77,3 +77,8 @@ describe('the platform of a run', () => {
     expect(await platformBeside(alone)).toMatchObject({ platform: 'mine', platformPath: './mine.ts' })
   })
 })
+
+test('what a hunt had drawn was on the platform of its find', async () => {
+  killed({ ...headerOf(result), platform: 'mine', platformPath: './mine.ts' })
+  expect(await platformBeside(put('drawn.json', formatSchedule(schedule)))).toMatchObject({ platformPath: './mine.ts' })
+})

@@ -1,14 +1,15 @@
 // What was run before, as its directory or one of its files tells it: what a replay takes, and on which platform that was.
 
-import { existsSync, statSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import type { Event } from '../history/event.ts'
 import type { Judgement } from '../invariants/verdict.ts'
 import { reference } from '../machine/reference.ts'
 import type { Schedule } from '../schedule/schedule.ts'
 import { UsageError } from './exit.ts'
-import { readHeader, readPartialHistory, readResult, startsAs } from './files.ts'
+import { readHeader, readPartialHistory, readResult, SCHEDULES, startsAs } from './files.ts'
 import { loadPlatform, modulePath } from './platforms.ts'
+import { statOf } from './read-text.ts'
 import { typed } from './results.ts'
 
 export interface StoredRun {
@@ -27,7 +28,7 @@ export interface StoredRun {
  * @returns undefined where all that there is is a schedule
  */
 export async function readRun(path: string): Promise<StoredRun | undefined> {
-  const isDirectory = statSync(path, { throwIfNoEntry: false })?.isDirectory() === true
+  const isDirectory = statOf(path)?.isDirectory() === true
   const names = ['result.json', 'history.jsonl', 'schedule.json']
   const file = isDirectory ? join(path, names.find((name) => existsSync(join(path, name))) ?? 'result.json') : path
   if (/result[^/\\]*\.json$/.test(file) || startsAs(file, 'result')) {
@@ -65,6 +66,6 @@ export async function platformOf(path: string, { platform, platformPath }: OnPla
 /** What a schedule in a run's directory ran on; undefined: it is in none. */
 export async function platformBeside(schedule: string): Promise<OnPlatform | undefined> {
   const history = join(dirname(schedule), 'history.jsonl')
-  if (basename(schedule) !== 'schedule.json' || !startsAs(history, 'history')) return undefined
+  if (!SCHEDULES.includes(basename(schedule)) || !startsAs(history, 'history')) return undefined
   return readHeader(history)
 }

@@ -29,3 +29,12 @@ test('and says what it takes, and what it draws in place of the rest', () => {
   expect(takenFrom(own, 'realistic')).toMatch(/--pace realistic, but for a boot, which takes 1234 s; steps are drawn$/)
   expect(takenFrom({ topology: own.topology }, undefined)).toBe('3 machines; times and steps are drawn')
 })
+
+test('a unit is taken whichever step brings its file', async () => {
+  const text = '[Service]\nExecStart=/usr/bin/web\n'
+  const start = { when: { at: 0 }, do: 'start-unit', machine: 'm0', unit: 'web.service' }
+  const steps = [{ ...start, do: 'submit-unit', file: text }, start]
+  const file = join(folder, 'submitted.json')
+  writeFileSync(file, JSON.stringify({ seatrial: 'schedule', version: 1, seed: 1, ...own, steps }))
+  expect((await clusterOf(file)).unitFiles).toEqual([{ name: 'web.service', text }])
+})

@@ -22,7 +22,7 @@ export const topologyOf = async (text: string): Promise<Topology> => (await clus
 /** A cluster as a hunt takes it. */
 export interface OwnCluster extends Omit<Partial<Setting>, 'topology'> {
   readonly topology: Topology
-  /** The units that its file starts. */
+  /** The units that its file brings. */
   readonly unitFiles?: readonly DrawnUnit[] | undefined
 }
 
@@ -34,16 +34,16 @@ export async function clusterOf(text: string): Promise<OwnCluster> {
     throw new UsageError(`there is no topology "${text}", expected one of ${known}, or the path of a schedule`)
   }
   const { topology, tuning, startsAt, apps, steps } = await readSetting(text)
-  const starts = steps.some((step) => step.do === 'start-unit')
-  const units = starts && hasFleet(topology) ? unitsOf(await readSchedule(text)) : []
+  const brings = steps.some((step) => 'file' in step)
+  const units = brings && hasFleet(topology) ? unitsOf(await readSchedule(text)) : []
   return { topology, tuning, startsAt, apps, ...(units.length > 0 && { unitFiles: units }) }
 }
 
-/** Each with the text that it is started with first. */
+/** Each with the text that is brought first, by whichever step. */
 function unitsOf({ steps }: Schedule): readonly DrawnUnit[] {
   const texts = new Map<string, string>()
   for (const step of steps) {
-    if (step.do === 'start-unit' && step.file !== undefined && !texts.has(step.unit)) texts.set(step.unit, step.file)
+    if ('file' in step && step.file !== undefined && !texts.has(step.unit)) texts.set(step.unit, step.file)
   }
   return [...texts].map(([name, file]) => ({ name, text: file }))
 }

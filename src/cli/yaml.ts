@@ -1,6 +1,7 @@
 // Files in YAML, which people may write in place of JSON.
 
-import { parseDocument } from 'yaml'
+import { type Document, LineCounter, parseDocument, visit } from 'yaml'
+import { MAX_DEPTH } from '../runtime/json.ts'
 import { UsageError } from './exit.ts'
 
 export const isYaml = (file: string): boolean => /\.ya?ml$/i.test(file)
@@ -10,11 +11,43 @@ export const isYaml = (file: string): boolean => /\.ya?ml$/i.test(file)
  * @throws UsageError with the line
  */
 export function jsonOf(text: string): string {
-  const document = parseDocument(text)
+  const lines = new LineCounter()
+  const document = parseDocument(text, { lineCounter: lines })
   const [error] = document.errors
   if (error) {
     const [what = ''] = error.message.split(' at line')
-    throw new UsageError(`line ${error.linePos?.[0].line ?? 1}: ${what}`, { cause: error })
+    throw new UsageError(`line ${error.linePos?.[0].line ?? 1}: ${OWN_WORDS[error.code] ?? what}`, { cause: error })
   }
-  return JSON.stringify(document.toJS({ maxAliasCount: 100 }) ?? null)
+  refuseAliases(document, lines)
+  try {
+    return JSON.stringify(document.toJS({ maxAliasCount: MOST_REPEATS }) ?? null)
+  } catch (cause) {
+    if (!(cause instanceof ReferenceError)) throw cause
+    throw new UsageError(`its aliases repeat one value more than ${MOST_REPEATS.toLocaleString('en')} times`, { cause })
+  }
+}
+
+/** One for each step of the longest schedule. Aliases of aliases multiply, so that a small file can hold more than any memory. */
+const MOST_REPEATS = 10_000
+
+/** Where the library speaks to programmers. */
+const OWN_WORDS: Readonly<Record<string, string>> = {
+  MULTIPLE_DOCS: 'a second document begins, expected one',
+  RESOURCE_EXHAUSTION: `more than ${MAX_DEPTH} lists and objects in each other`,
+}
+
+/** Each alias has an anchor before it, and does not stand in what that is of. */
+function refuseAliases(document: Document, lines: LineCounter): void {
+  const anchored = new Map<string, unknown>()
+  visit(document, {
+    Value(_, node) {
+      if (node.anchor !== undefined) anchored.set(node.anchor, node)
+    },
+    Alias(_, { source, range }, around) {
+      const meant = anchored.get(source)
+      if (meant !== undefined && !around.some((node) => node === meant)) return
+      const why = meant === undefined ? `there is no &${source} before it` : 'stands in what it repeats'
+      throw new UsageError(`line ${lines.linePos(range?.[0] ?? 0).line}: *${source}: ${why}`)
+    },
+  })
 }

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals'
 import fc from 'fast-check'
-import { MAX_DEPTH, JsonInvalid, parseJson } from './json.ts'
+import { fieldTwice, MAX_DEPTH, JsonInvalid, parseJson } from './json.ts'
 
 const refusal = (text: string): string => {
   try {
@@ -33,4 +33,10 @@ test('takes no more lists in each other than anybody needs, and does not count w
   expect(refusal(`\n${nested(MAX_DEPTH + 1)}`)).toBe(`line 2: more than ${MAX_DEPTH} lists and objects in each other`)
   expect(refusal(nested(1_000_000))).toMatch(/^line 1: more than/)
   expect(refusal(JSON.stringify(['\\"[['.repeat(MAX_DEPTH)]))).toMatch(/^read/)
+})
+
+test('a field is there twice only in one and the same object', () => {
+  fc.assert(fc.property(fc.jsonValue(), (value) => expect(fieldTwice(JSON.stringify(value, null, 1))).toBeUndefined()))
+  expect(fieldTwice('{"a": "a", "b": {"a": "}\\"a\\":"}, "c": [{"b": 1}]}')).toBeUndefined()
+  expect(fieldTwice('{"a": {"b": 1},\n"a" : 2}')).toBe('line 2: "a" is there twice, expected it once')
 })

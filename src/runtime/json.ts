@@ -66,5 +66,26 @@ export function tooDeepAt(text: string, most: number): number | undefined {
   return undefined
 }
 
+/** A text, with the colon that makes it the name of a field; or where an object begins or ends. */
+const PARTS = /("[^"\\]*(?:\\.[^"\\]*)*")(\s*:)?|[{}]/g
+
+/**
+ * Of a field that an object has twice JSON.parse takes the last, and drops the other without a word.
+ * @param text is JSON
+ * @returns a line that names the first such field; undefined: there is none
+ */
+export function fieldTwice(text: string): string | undefined {
+  const objects: Set<string>[] = []
+  for (const { 0: part, 1: name, 2: colon, index } of text.matchAll(PARTS)) {
+    if (part === '{') objects.push(new Set())
+    else if (part === '}') objects.pop()
+    else if (name !== undefined && colon !== undefined) {
+      if (objects.at(-1)?.has(name)) return `line ${lineAt(text, index)}: ${name} is there twice, expected it once`
+      objects.at(-1)?.add(name)
+    }
+  }
+  return undefined
+}
+
 const QUOTE = 0x22
 const BACKSLASH = 0x5c

@@ -27,6 +27,7 @@ test('the file that it writes is a cluster, and is not replaced by accident', as
   expect(topology.machines.at(-1)?.window).toEqual({ start: '04:00', length: '1h' })
   expect(tuning.bootMs).toBe(60_000)
   await expect(init('--out', at('a.yaml'))).rejects.toThrow('--force replaces it')
+  await expect(init('--out', at('a.json'))).rejects.toThrow('expected a name that ends in .yaml')
   await expect(init('--window', 'never', '--out', at('b.yaml'))).rejects.toThrow('expected a start and a length')
 })
 

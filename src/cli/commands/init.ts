@@ -16,6 +16,8 @@ import { EXIT, type ExitCode, UsageError } from '../exit.ts'
 import { writeText } from '../files.ts'
 import { readText } from '../read-text.ts'
 import { print } from '../terminal.ts'
+import { statOf } from '../read-text.ts'
+import { isYaml } from '../yaml.ts'
 
 const CLUSTER_FILE = 'seatrial.yaml'
 const WORKLOAD_FOLDER = 'workload'
@@ -60,6 +62,9 @@ export function initOptions(command: Command): Command {
 export async function initCommand(configs: readonly string[], options: InitOptions): Promise<ExitCode> {
   const { out, force, ...given } = options
   if (configs.some(isCompose)) return await services(configs, options)
+  if (!isYaml(out) && statOf(out)?.isFile() !== false) {
+    throw new UsageError(`--out ${out}: the file is YAML, expected a name that ends in .yaml`)
+  }
   if (existsSync(out) && !force) throw new UsageError(`${out} is there already: --force replaces it`)
   const found = configs.reduce<Partial<ClusterText>>((known, path) => ({ ...known, ...configuredBy(path) }), {})
   const known = { ...found, ...given }

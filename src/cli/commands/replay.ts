@@ -1,11 +1,13 @@
 // `seatrial replay PATH`: runs what was run before, from a file alone, and says whether the same came of it. In the
 // simulation the same means the same history, to the byte.
 
+import { basename, join } from 'node:path'
 import { violatedBy } from '../../harness/judge.ts'
 import type { Judgement } from '../../invariants/verdict.ts'
 import type { RunResult } from '../../reporting/result.ts'
 import type { ExitCode } from '../exit.ts'
-import { inRun, startsAs } from '../files.ts'
+import { REPORTS, runAt, startsAs } from '../files.ts'
+import { statOf } from '../read-text.ts'
 import { show } from '../show.ts'
 import { platformBeside, platformOf, readRun, type StoredRun } from '../stored-run.ts'
 import { paint, print } from '../terminal.ts'
@@ -13,9 +15,11 @@ import { runCommand, runSchedule, type RunOptions } from './run.ts'
 
 export type ReplayOptions = Partial<RunOptions>
 
-/** @param path a run's directory, its result or history, or a schedule */
-export async function replayCommand(path: string, options: ReplayOptions): Promise<ExitCode> {
-  const stored = await inRun(path, 'result.json')
+/** @param given a run's directory or a file in it, or a schedule */
+export async function replayCommand(given: string, options: ReplayOptions): Promise<ExitCode> {
+  const path = REPORTS.includes(basename(given)) ? runAt(given) : given
+  const isDirectory = statOf(path)?.isDirectory() === true
+  const stored = isDirectory ? join(path, 'result.json') : path
   if (startsAs(stored, 'container-result')) {
     return (await import('./run-containers.ts')).replayContainers(stored, options)
   }
@@ -23,7 +27,7 @@ export async function replayCommand(path: string, options: ReplayOptions): Promi
   const about = before ?? (await platformBeside(path))
   const platform = options.platform ?? (about && (await platformOf(path, about)))
   const on = platform === undefined ? {} : { platform }
-  if (!before) return runCommand(await inRun(path, 'schedule.json'), { world: 'sim', ...options, ...on })
+  if (!before) return runCommand(isDirectory ? join(path, 'schedule.json') : path, { world: 'sim', ...options, ...on })
   const world = options.world ?? before.world
   const { result, written } = await runSchedule(before.schedule, before.id ?? path, { ...options, ...on, world })
   const code = show(result, written, options.json === true)
