@@ -4,6 +4,9 @@
 import { join } from 'node:path'
 import { type Hunted, resultOfHunt } from '../reporting/hunted.ts'
 import type { RunResult } from '../reporting/result.ts'
+import type { Schedule } from '../schedule/schedule.ts'
+import { UsageError } from './exit.ts'
+import { reasonOf } from './replace-file.ts'
 import { replayOf } from './results.ts'
 import { openDirectory, type Written } from './run-directory.ts'
 
@@ -24,13 +27,25 @@ export async function writeHunt(
   if (!result) throw new RangeError('a hunt has no run to show')
   const written = await directory.write(result)
   const lost = new Map(written.lost)
+  const unsaved = new Map<string, Schedule>()
   for (const [index, run] of others.entries()) {
     const folder = hunt.finds?.[index + 1]?.folder
     if (folder === undefined) continue
     const path = join(directory.path, folder)
-    using below = openDirectory(path, { startedAt: new Date(0), world: run.world, called: '' })
-    const { lost: files } = await below.write(placed({ ...run, id: `${run.id}-${index + 2}` }, path))
+    const files = await lostOf(path, placed({ ...run, id: `${run.id}-${index + 2}` }, path))
     for (const [name, why] of files) lost.set(join(folder, name), why)
+    if (files.has('') || files.has('schedule.json')) unsaved.set(folder, run.schedule)
   }
-  return { result, written: { ...written, lost } }
+  return { result, written: { ...written, lost, unsaved } }
+}
+
+/** Writes a run into a directory of its own. @returns what could not be written, with the reason; `''`: the directory itself */
+async function lostOf(path: string, run: RunResult): Promise<Written['lost']> {
+  try {
+    using directory = openDirectory(path, { startedAt: new Date(0), world: run.world, called: '' })
+    return (await directory.write(run)).lost
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error
+    return new Map([['', reasonOf(error.cause ?? error)]])
+  }
 }

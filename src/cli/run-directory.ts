@@ -47,6 +47,8 @@ export interface Written {
   readonly report: string
   /** The files that could not be written, with the reason. */
   readonly lost: ReadonlyMap<string, string>
+  /** The other finds of a hunt whose schedules are among them, by their folders. */
+  readonly unsaved?: ReadonlyMap<string, Schedule>
 }
 
 /**

@@ -4,6 +4,7 @@
 import { formats } from '../reporting/formats/index.ts'
 import type { RunResult } from '../reporting/result.ts'
 import { formatSchedule } from '../schedule/codec.ts'
+import type { Schedule } from '../schedule/schedule.ts'
 import { exitOf, type ExitCode } from './exit.ts'
 import type { Written } from './run-directory.ts'
 import { colour, paint, print, warn } from './terminal.ts'
@@ -33,8 +34,12 @@ export function showFiles({ origin, schedule }: RunResult, written: Written): vo
   if (isFound && !lost.has('schedule.json')) print(`${paint.dim('schedule')} ${written.schedule}`)
   if (!lost.has('report.html')) print(`${paint.dim('report')}   ${written.report}`)
   warnOfLost(written)
-  if (!lost.has('schedule.json')) return
-  print(`${paint.dim('schedule')} save this as a file, and replay that:`)
+  if (lost.has('schedule.json')) showSchedule('this', schedule)
+  for (const [folder, other] of written.unsaved ?? []) showSchedule(`this, of ${folder},`, other)
+}
+
+function showSchedule(which: string, schedule: Schedule): void {
+  print(`${paint.dim('schedule')} save ${which} as a file, and replay that:`)
   print(formatSchedule(schedule).trimEnd())
 }
 

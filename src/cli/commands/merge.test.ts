@@ -79,3 +79,28 @@ test('what a partial result lacks can be added to it', async () => {
   expect(await mergeCommand([at('merged'), at('shards', '3')], { out: at('whole') })).toBe(0)
   await expect(merge('merged', 'shards/3')).rejects.toThrow(UsageError) // it would be written over what is read
 })
+
+test('one that comes to nothing does not leave the verdict of the last one', async () => {
+  await shard(1)
+  await merge('shards')
+  expect(await merge('gone')).toBe(3)
+  expect(existsSync(at('merged', 'result.json'))).toBe(false)
+})
+
+test('a result stands for its hunt, with all finds', async () => {
+  await shard(1, find('a'), find('b'))
+  await merge(join('shards', '1', 'result.json'))
+  expect(merged().hunt?.finds).toHaveLength(2)
+})
+
+test('a find whose folder cannot be made is printed, and so is the verdict', async () => {
+  await shard(1, find('a'), find('b'))
+  await merge('shards')
+  const blocked = at('merged', merged().hunt?.finds?.[1]?.folder ?? '')
+  rmSync(blocked, { recursive: true })
+  writeFileSync(blocked, 'in the way')
+  jest.clearAllMocks()
+  expect(await merge('shards')).toBe(1)
+  const printed = jest.mocked(process.stdout).write.mock.calls.join('')
+  expect(printed).toMatch(/VIOLATED[^]*save this, of finds\/2-[\w-]+, as a file[^]*"seatrial": "schedule"/)
+})

@@ -1,6 +1,6 @@
 // `seatrial merge RUN…`: joins the results of hunts, such as the shards of one, into one result with one report.
 
-import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs'
+import { existsSync, readdirSync, realpathSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Command } from 'commander'
 import { causeOf } from '../../invariants/fingerprint.ts'
@@ -8,9 +8,10 @@ import { type Hunted, joinHunts, runOf } from '../../reporting/hunted.ts'
 import type { RunResult } from '../../reporting/result.ts'
 import { HuntsOverlap } from '../../reporting/shares.ts'
 import { EXIT, exitOf, type ExitCode, UsageError } from '../exit.ts'
-import { readResult } from '../files.ts'
+import { readResult, runAt } from '../files.ts'
 import { writeHunt } from '../hunt-directory.ts'
 import { printJoined } from '../hunting/print.ts'
+import { statOf } from '../read-text.ts'
 import { runId } from '../results.ts'
 import { openDirectory } from '../run-directory.ts'
 import { show, showFiles } from '../show.ts'
@@ -25,10 +26,13 @@ export const mergeOptions = (command: Command): Command =>
   command.argument('<hunt...>', "the hunts' directories, or a folder that has them all")
 
 export async function mergeCommand(given: readonly string[], { out, json = false }: MergeOptions): Promise<ExitCode> {
-  const directories = [...new Set(given.flatMap(huntsIn))]
+  const directories = [...new Set(given.map(runAt).flatMap(huntsIn))]
   if (out !== undefined && existsSync(out) && directories.some((path) => isSame(path, out))) {
     throw new UsageError(`--out ${out}: is one of the hunts, expected another directory`)
   }
+  const about = { startedAt: new Date(), world: 'sim', called: 'merged' } as const
+  // first of all: if nothing comes of this, the verdict of an earlier one must not be taken for it
+  using merged = openDirectory(out, about)
   const hunts: Hunted[] = []
   const lost: string[] = []
   for (const directory of directories) {
@@ -44,10 +48,8 @@ export async function mergeCommand(given: readonly string[], { out, json = false
     for (const why of lost) warn(`${paint.red('missing')}  ${why}`)
     return EXIT['harness-fault']
   }
-  const about = { startedAt: new Date(), world: 'sim', called: 'merged' } as const
-  using directory = openDirectory(out, about)
   const id = runId(about)
-  const { result, written } = await writeHunt(directory, {
+  const { result, written } = await writeHunt(merged, {
     ...joined,
     runs: joined.runs.map((run) => ({ ...run, id })),
   })
@@ -67,7 +69,7 @@ function joinedFrom(hunts: readonly Hunted[], lost: readonly string[]): Hunted {
 
 /** What a CI server downloads is a folder with a hunt in each of its folders. One that is empty is a hunt that is missing. */
 function huntsIn(path: string): readonly string[] {
-  const isFolder = statSync(path, { throwIfNoEntry: false })?.isDirectory() === true
+  const isFolder = statOf(path)?.isDirectory() === true
   if (!isFolder || ['result.json', 'history.jsonl', '.seatrial'].some((name) => existsSync(join(path, name))))
     return [path]
   const below = readdirSync(path, { withFileTypes: true }).filter(
