@@ -22,6 +22,8 @@ export interface HuntTally {
   readonly waiting: number
   /** For each promise that held, on how many cases it was judged, in all runs together. */
   readonly judged: Readonly<Record<string, number>>
+  /** In how many runs each promise was broken. Absent: none was. */
+  readonly broken?: Readonly<Record<string, number>>
   /** In how many runs each goal was met. */
   readonly goals: Readonly<Record<string, number>>
   /** How often each kind of step was applied. */
@@ -37,6 +39,7 @@ export class Tally {
   #undecided = 0
   #waiting = 0
   readonly #judged: Record<string, number> = {}
+  readonly #broken: Record<string, number> = {}
   readonly #goals: Record<string, number> = {}
   readonly #steps: Record<string, number> = {}
   /** For each kind those that followed it. */
@@ -53,6 +56,7 @@ export class Tally {
     if (onlyWaits(judgement)) this.#waiting++
     for (const { id, verdict } of judgement.invariants) {
       this.#judged[id] = (this.#judged[id] ?? 0) + (verdict.kind === 'holds' ? (verdict.judged ?? 0) : 0)
+      if (verdict.kind === 'violated') this.#broken[id] = (this.#broken[id] ?? 0) + 1
     }
     for (const { id, met } of judgement.goals) this.#goals[id] = (this.#goals[id] ?? 0) + (met ? 1 : 0)
     for (const event of recording.events) {
@@ -71,6 +75,7 @@ export class Tally {
       undecided: this.#undecided,
       waiting: this.#waiting,
       judged: { ...this.#judged },
+      ...ifAny({ ...this.#broken }),
       goals: { ...this.#goals },
       steps: { ...this.#steps },
       ...(this.#pairs && {
@@ -92,10 +97,19 @@ function addPairs(pairs: Map<string, Set<string>>, events: readonly Event[]): vo
   }
 }
 
+const ifAny = (broken: Readonly<Record<string, number>>) => Object.keys(broken).length > 0 && { broken }
+
+const COUNTS = ['judged', 'broken', 'goals', 'steps'] as const
+
 /** What several have seen together, `ms` after they began. */
 export function together(tallies: Iterable<HuntTally>, ms: number): HuntTally {
   const sum = { runs: 0, virtualMs: 0, undecided: 0, waiting: 0 }
-  const counts = { judged: {}, goals: {}, steps: {} } as Record<'judged' | 'goals' | 'steps', Record<string, number>>
+  const counts: Record<(typeof COUNTS)[number], Record<string, number>> = {
+    judged: {},
+    broken: {},
+    goals: {},
+    steps: {},
+  }
   let covered: Covered | undefined
   for (const tally of tallies) {
     covered = tally.covered ?? covered
@@ -103,9 +117,10 @@ export function together(tallies: Iterable<HuntTally>, ms: number): HuntTally {
     sum.virtualMs += tally.virtualMs
     sum.undecided += tally.undecided
     sum.waiting += tally.waiting
-    for (const kind of ['judged', 'goals', 'steps'] as const) {
-      for (const [id, times] of Object.entries(tally[kind])) counts[kind][id] = (counts[kind][id] ?? 0) + times
+    for (const kind of COUNTS) {
+      for (const [id, times] of Object.entries(tally[kind] ?? {})) counts[kind][id] = (counts[kind][id] ?? 0) + times
     }
   }
-  return { ...sum, ...counts, ms, ...(covered && { covered }) }
+  const { broken, ...others } = counts
+  return { ...sum, ...others, ...ifAny(broken), ms, ...(covered && { covered }) }
 }

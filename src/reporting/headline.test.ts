@@ -161,6 +161,15 @@ describe('the headline', () => {
     )
   })
 
+  test('of a hunt says that it was interrupted, and what it saw broken without looking for it', () => {
+    expect(headline({ ...passing, hunt: { ...hunt, ended: 'interrupted' } })).toContain(
+      '2,000 schedules, until the hunt was interrupted:',
+    )
+    expect(headline({ ...passing, hunt: { ...hunt, broken: { 'reboot-limit': 3 } } })).toMatch(
+      /\. Not looked for, and broken: reboot-limit\.$/,
+    )
+  })
+
   test('of a hunt says how many promises it had no case of', () => {
     const judged = Object.fromEntries(passing.judgement.invariants.map(({ id }) => [id, id === 'locks-drain' ? 0 : 9]))
     expect(headline({ ...passing, hunt: { ...hunt, judged } })).toMatch(/; nothing put 1 promise to the test\.$/)

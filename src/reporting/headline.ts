@@ -78,12 +78,15 @@ function hunted(result: RunResult, hunt: NonNullable<RunResult['hunt']>): string
   const open = [
     ...(hunt.undecided === waiting ? [] : [`${thousands(hunt.undecided - waiting)} of them undecided`]),
     ...(waiting === 0 ? [] : [`${thousands(waiting)} of them over while machines still waited to reboot`]),
+    ...(hunt.ended === 'interrupted' ? ['until the hunt was interrupted'] : []),
   ]
+  const broken = Object.keys(hunt.broken ?? {})
+  const others = broken.length === 0 ? '' : ` Not looked for, and broken: ${broken.join(', ')}.`
   const undecided = open.map((each) => `, ${each}`).join('')
   const reached = ids.length === 0 ? '' : `; ${met} of ${count(ids.length, 'goal')} met`
   const { untried } = heldIn(result)
   const missed = untried.length === 0 ? '' : `; nothing put ${count(untried.length, 'promise')} to the test`
-  return `Held in ${count(hunt.runs, 'schedule')}${undecided}: ${spell(hunt.virtualMs)} of cluster time in ${spell(hunt.ms)}${reached}${missed}.`
+  return `Held in ${count(hunt.runs, 'schedule')}${undecided}: ${spell(hunt.virtualMs)} of cluster time in ${spell(hunt.ms)}${reached}${missed}.${others}`
 }
 
 const unstopped = (sentence: string): string => sentence.replace(/[.\s]+$/, '')

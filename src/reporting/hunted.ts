@@ -32,6 +32,7 @@ export function joinHunts(hunts: readonly Hunted[], lost: readonly string[] = []
     const known = missingOf(hunt.shares ?? [])
     return (hunt.missing ?? []).filter((what) => !known.includes(what))
   })
+  const broken = counts(counted.map(({ hunt }) => hunt.broken ?? {}))
   const missing = [...new Set([...lost, ...lostBefore, ...missingOf(shares)])]
   return {
     runs,
@@ -46,6 +47,7 @@ export function joinHunts(hunts: readonly Hunted[], lost: readonly string[] = []
       undecided: sum((hunt) => hunt.undecided),
       waiting: sum((hunt) => hunt.waiting ?? 0),
       judged: counts(counted.map(({ hunt }) => hunt.judged ?? {})),
+      ...(Object.keys(broken).length > 0 && { broken }),
       finds: findsOf(runs),
       shares,
       ...(missing.length === 0 ? {} : { missing }),

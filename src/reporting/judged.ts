@@ -22,12 +22,18 @@ export function casesWords(result: RunResult, invariant: InvariantVerdict): stri
   return cases === 0 ? NOTHING : count(cases, invariant.cases ?? 'case')
 }
 
+/** A hunt for one promise that held has seen this other one broken, in runs that it does not show. */
+export const brokeElsewhere = ({ judgement, hunt }: RunResult, id: string): boolean =>
+  judgement.verdict === 'holds' && hunt?.broken?.[id] !== undefined
+
 /** The promises that hold, apart by whether there was anything to judge them by. */
 export function heldIn(result: RunResult): {
   readonly tried: readonly InvariantVerdict[]
   readonly untried: readonly InvariantVerdict[]
 } {
-  const holding = result.judgement.invariants.filter(({ verdict }) => verdict.kind === 'holds')
+  const holding = result.judgement.invariants.filter(
+    ({ id, verdict }) => verdict.kind === 'holds' && !brokeElsewhere(result, id),
+  )
   return {
     tried: holding.filter((invariant) => casesOf(result, invariant) !== 0),
     untried: holding.filter((invariant) => casesOf(result, invariant) === 0),

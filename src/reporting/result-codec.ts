@@ -81,6 +81,7 @@ const hunt = z.object({
   undecided: z.number(),
   waiting: z.number().exactOptional(),
   judged: counts.exactOptional(),
+  broken: counts.exactOptional(),
   finds: z.array(find).exactOptional(),
   ended: z.enum(['time', 'runs', 'quiet', 'enough', 'interrupted', 'harness-fault', 'whole']).exactOptional(),
   covered: z.object({ steps: z.number(), situations: z.number() }).exactOptional(),

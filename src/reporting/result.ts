@@ -74,6 +74,8 @@ export interface HuntSummary {
   readonly waiting?: number
   /** For each promise, on how many cases it was judged in all runs together. Absent where an older version hunted. */
   readonly judged?: Readonly<Record<string, number>>
+  /** In how many runs each promise was broken, also those that `--invariant` did not look for. Absent: none was, or nobody counted. */
+  readonly broken?: Readonly<Record<string, number>>
   /** Each bug once, the one that matters most first. Absent where an older version hunted. */
   readonly finds?: readonly Find[]
   /** Where nothing was drawn: every schedule of up to so many steps was tried, in which clusters were in so many situations. */

@@ -23,6 +23,8 @@ export function printHunt(
   const { tally } = outcome
   switch (outcome.kind) {
     case 'held':
+      // every schedule has broken a promise, though not the one that was looked for
+      if (result.judgement.verdict === 'violated') print(render(result, 'terminal').trimEnd())
       printHeld(tally, ended === 'interrupted' ? ', until it was interrupted' : '', own)
       if (tally.covered) print(`${paint.dim('whole')}    ${coverage(tally.covered)}`)
       break
@@ -74,8 +76,11 @@ function printHeld(tally: HuntTally, until: string, own: OwnPromises = {}): void
   print(`${paint.green('held')}     ${describe(tally)}${until}`)
   const steps = Object.entries(tally.steps).toSorted(([, a], [, b]) => b - a)
   print(`${paint.dim('tried')}    ${steps.map(([kind, times]) => `${times} × ${kind}`).join(', ')}`)
-  const kept = promises.filter(({ id }) => (tally.judged[id] ?? 0) > 0)
-  const untried = promises.filter(({ id }) => (tally.judged[id] ?? 0) === 0)
+  const broken = Object.entries(tally.broken ?? {}).map(([id, runs]) => `${id} (${count(runs, 'schedule')})`)
+  if (broken.length > 0) print(`${paint.red('broken')}   ${broken.join(', ')}: a hunt without --invariant shows how`)
+  const unbroken = promises.filter(({ id }) => tally.broken?.[id] === undefined)
+  const kept = unbroken.filter(({ id }) => (tally.judged[id] ?? 0) > 0)
+  const untried = unbroken.filter(({ id }) => (tally.judged[id] ?? 0) === 0)
   print(
     `${paint.dim('kept')}     ${kept.map(({ id, cases }) => `${id} (${count(tally.judged[id] ?? 0, cases)})`).join(', ')}`,
   )

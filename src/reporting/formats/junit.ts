@@ -7,7 +7,7 @@ import { chosenSteps, gapWords } from '../chosen-steps.ts'
 import { durationsOf, durationWords } from '../durations.ts'
 import { describeEvent } from '../event-words.ts'
 import { headline } from '../headline.ts'
-import { casesOf, casesWords } from '../judged.ts'
+import { brokeElsewhere, casesOf, casesWords } from '../judged.ts'
 import { findWords, otherFinds } from '../other-finds.ts'
 import { printable, printableLine, shortened } from '../printable.ts'
 import type { RunResult } from '../result.ts'
@@ -64,6 +64,14 @@ function renderJunit(result: RunResult): string {
       ...named(`assumption ${id}: ${says}`),
       ...(broken && { error: trouble(result, 'harness-fault', broken.why, troubles.get(id)) }),
     })),
+    ...(result.hunt?.ended === 'interrupted'
+      ? [
+          {
+            ...named('the hunt comes to its end'),
+            error: trouble(result, 'interrupted', 'it was interrupted', undefined),
+          },
+        ]
+      : []),
     ...otherFinds(result).map((find) => ({
       ...named(`also found ${find.fingerprint}`),
       failure: {
@@ -105,6 +113,7 @@ const withoutTimes = (id: string): string => id.replaceAll(/\d{4}-\d\d-\d\d(?:T\
 
 /** On how much a promise that holds was judged; one by which there was nothing to judge was skipped. */
 function counted(result: RunResult, invariant: InvariantVerdict): Partial<TestCase> {
+  if (brokeElsewhere(result, invariant.id)) return { skipped: { '@message': 'not looked for, and broken' } }
   const cases = casesWords(result, invariant)
   if (cases === undefined) return {}
   return casesOf(result, invariant) === 0
