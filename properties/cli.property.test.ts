@@ -63,6 +63,26 @@ describe('the command line', () => {
     expect(held.stderr).toMatch(/^seatrial: not all of the output could be written: ENOSPC.*\n$/)
   })
 
+  test('a hunt for one promise does not call others kept that it saw broken', () => {
+    const seeded = fileURLToPath(new URL('../platforms/seeded-bugs/cas-left-out.ts', import.meta.url))
+    const typed = '--seed 1 --runs 20 --workers 1 --updates never --fleet never --invariant off-means-off'
+    const { stdout } = seatrial('hunt', ...typed.split(' '), '--platform', seeded, '--out', 'one-promise')
+    expect(stdout).toMatch(/^broken .*semaphore-consistent \(\d+ schedules\)/m)
+    expect(stdout).not.toMatch(/^(?:kept|untried) .*semaphore-consistent/m)
+  })
+
+  test('refuses a platform whose program is async, or that never finishes loading', () => {
+    const refusal = (text: string) => seatrial('run', scenario('tripledouble'), '--platform', file('p.mjs', text))
+    expect(refusal(`export default { name: 'p', *proveBoot() {}, async *lockDaemon() {} }`)).toMatchObject({
+      status: 2,
+      lines: [expect.stringContaining('lockDaemon is async')],
+    })
+    expect(refusal('await new Promise(() => {})')).toMatchObject({
+      status: 2,
+      lines: [expect.stringContaining('it awaits something that never comes')],
+    })
+  })
+
   test('replays a run on the platform that it was on, also where it was killed', () => {
     const seeded = fileURLToPath(new URL('../platforms/seeded-bugs/unlock-by-stranger.ts', import.meta.url))
     const ran = seatrial('run', scenario('tripledouble'), '--platform', seeded, '--out', 'seeded')

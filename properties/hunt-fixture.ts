@@ -2,11 +2,16 @@
 // one a hunt gets is in the environment.
 
 import { writeSync } from 'node:fs'
+import { exit } from 'node:process'
 import type { Platform } from '../src/machine/platform.ts'
 import { reference } from '../src/machine/reference.ts'
 
 const misdeeds: Readonly<Record<string, () => void>> = {
   exits: () => process.exit(0),
+  'exits by name': () => exit(0),
+  'exits later': () => void setTimeout(() => process.exit(0)),
+  'forgets a promise': () => void Promise.reject(new Error('nobody waits')),
+  'leaves a timer': () => void setInterval(() => {}, 1_000),
   kills: () => process.kill(process.pid, 'SIGKILL'),
   computes: () => {
     for (let sum = 0; ; sum++) Math.fround(sum)

@@ -1,7 +1,7 @@
-// A hunt as a process of its own: what a signal leaves of it, and what a platform on trial can do to it.
+// A hunt or a run as a process of its own: what a signal leaves of it, and what a platform on trial can do to it.
 
 import { spawn } from 'node:child_process'
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -22,12 +22,15 @@ interface End {
 
 const resultIn = (out: string) => parseResult(readFileSync(join(out, 'result.json'), 'utf8'))
 
-/** Hunts with the misbehaving platform; the signal is sent as soon as a trial is under way. */
-function hunt(called: string, seconds: number, signal?: NodeJS.Signals, misdeed = ''): Promise<End> {
+const hunt = (called: string, seconds: number, signal?: NodeJS.Signals, misdeed = ''): Promise<End> =>
+  misbehaving(['hunt', '--seed', '1', '--seconds', `${seconds}`], called, signal, misdeed)
+
+/** A command on the misbehaving platform; the signal is sent as soon as a trial is under way. */
+function misbehaving(typed: readonly string[], called: string, signal?: NodeJS.Signals, misdeed = ''): Promise<End> {
   const out = join(folder, called)
-  const options = ['--seed', '1', '--seconds', `${seconds}`, '--platform', path('hunt-fixture.ts'), '--out', out]
+  const options = [...typed, '--platform', path('hunt-fixture.ts'), '--out', out]
   const env = { ...process.env, NODE_OPTIONS: '', MISDEED: misdeed }
-  const child = spawn(process.execPath, [path('../src/cli/main.ts'), 'hunt', ...options], { env })
+  const child = spawn(process.execPath, [path('../src/cli/main.ts'), ...options], { env })
   let output = ''
   let sent = false // each thread of the hunt says that a trial is under way, and a second signal would mean: out at once
   child.stdout.on('data', (text) => (output += String(text)))
@@ -45,6 +48,7 @@ describe('a hunt that is stopped', () => {
     expect(output).toMatch(/^held +(?:1 schedule|[\d,]+ schedules), .*, until it was interrupted$/m)
     expect(code).toBe(130)
     expect(resultIn(out).hunt?.runs).toBeGreaterThan(0)
+    expect(readFileSync(join(out, 'junit.xml'), 'utf8')).toContain('<error message="it was interrupted"')
   })
 
   test('by SIGKILL leaves no result that is half written, and the next one hunts in the same place', async () => {
@@ -54,15 +58,34 @@ describe('a hunt that is stopped', () => {
   })
 })
 
+test('a run of days stops at a signal', async () => {
+  const short = JSON.parse(readFileSync(path('../scenarios/talk/tripledouble.json'), 'utf8'))
+  const steps = [{ when: { at: 86_400_000 }, do: 'ask-reboot', machine: 'm0' }]
+  const file = join(folder, 'days.json')
+  writeFileSync(file, JSON.stringify({ ...short, tuning: { ...short.tuning, stormMs: 172_800_000 }, steps }))
+  const { code, out } = await misbehaving(['run', file], 'days', 'SIGINT')
+  expect([code, existsSync(join(out, 'result.json'))]).toEqual([130, false])
+})
+
 describe('a platform', () => {
   test.each([
     ['exits', /crashed at .*: it ended its process: process\.exit\(0\), at .*hunt-fixture\.ts/],
     ['kills', /crashed at .*: it ended its process: process\.kill\(\d+, SIGKILL\), at .*hunt-fixture\.ts/],
+    ['forgets a promise', /process crashed at .*: nobody waits, at .*hunt-fixture\.ts/],
     ['computes', /crashed at .*: it does not come back: .*, at .*lockDaemon .*hunt-fixture\.ts/],
   ])('that %s has crashed, and the hunt says where', async (misdeed, says) => {
     const { code, output, out } = await hunt(misdeed, 1, undefined, misdeed)
     expect(output).toMatch(says)
     expect(code).toBe(1)
     expect(violatedBy(resultIn(out).judgement)).toContain('no-crash')
+  })
+
+  test.each([
+    ['exits by name', 1, /crashed at .*: it ended its process: process\.exit\(0\)/],
+    ['exits later', 1, /process crashed at .*: it ended its process: process\.exit\(0\)/],
+    ['leaves a timer', 0, /HOLDS/],
+  ])('that %s gets its verdict from a run, which ends with %d', async (misdeed, code, says) => {
+    const end = await misbehaving(['run', 'talk/tripledouble'], misdeed, undefined, misdeed)
+    expect(end).toMatchObject({ code, output: expect.stringMatching(says) })
   })
 })

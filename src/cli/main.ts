@@ -259,9 +259,15 @@ process.stdout.on('error', (error) => {
   outputLost = true
   warn(`${paint.red('seatrial:')} not all of the output could be written: ${error.message}`)
 })
-// a verdict that was never written must not pass for one that holds
-process.on('exit', () => {
-  if (outputLost && process.exitCode === EXIT.holds) process.exitCode = EXIT['harness-fault']
+// a verdict that was never written, or never reached, must not pass for one that holds
+let verdict: ExitCode | undefined
+process.on('exit', (code) => {
+  if (code !== EXIT.holds) return
+  if (verdict === undefined)
+    warn(`${paint.red('seatrial:')} a module that it has loaded ended it before its work was done`)
+  process.exitCode = verdict === undefined || (outputLost && verdict === EXIT.holds) ? EXIT['harness-fault'] : verdict
 })
 
-process.exitCode = await main()
+process.exitCode = verdict = await main()
+// a platform or a promise of one's own may have left a timer, which would keep the process for ever
+setTimeout(() => process.stdout.write('', () => process.exit()), 1_000).unref()

@@ -3,6 +3,7 @@
 import { existsSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
+import { types } from 'node:util'
 import type { Platform } from '../machine/platform.ts'
 import { reference } from '../machine/reference.ts'
 import { UsageError } from './exit.ts'
@@ -27,7 +28,7 @@ export async function loadPlatform(path: string | undefined): Promise<LoadedPlat
   if (path === undefined || path === reference.name) return { platform: reference }
   const module = modulePath(path)
   using _held = guardProcess()
-  const loaded = (await import(pathToFileURL(module).href).catch((cause: unknown) => {
+  const loaded = (await untilLoaded(import(pathToFileURL(module).href)).catch((cause: unknown) => {
     const why = cause instanceof Error ? (cause.message.split('\n')[0] ?? '') : String(cause)
     throw new UsageError(`${path}: cannot be loaded as a platform (${why})`, { cause })
   })) as { readonly default?: unknown }
@@ -36,7 +37,19 @@ export async function loadPlatform(path: string | undefined): Promise<LoadedPlat
       `${path}: its default export is no platform, expected an object with name, proveBoot and lockDaemon`,
     )
   }
+  const [isAsync] = Object.entries(loaded.default).find(([, value]) => types.isAsyncFunction(value)) ?? []
+  if (isAsync !== undefined) {
+    throw new UsageError(`${path}: ${isAsync} is async, expected a generator without it: a program waits by yield*`)
+  }
   return { platform: loaded.default, module }
+}
+
+/** Where a module awaits what never comes, Node would end this process without a word of it. */
+function untilLoaded<T>(loading: Promise<T>): Promise<T> {
+  const never = Promise.withResolvers<T>()
+  const giveUp = (): void => never.reject(new Error('it awaits something that never comes'))
+  process.once('beforeExit', giveUp)
+  return Promise.race([loading, never.promise]).finally(() => process.off('beforeExit', giveUp))
 }
 
 const isPlatform = (value: unknown): value is Platform =>

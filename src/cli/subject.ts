@@ -1,10 +1,13 @@
 // Protects this process from the platform on trial, which runs in it. A call that would end the process throws instead, and a
 // program that computes for ever is stopped: both count as a crash of the platform.
 
+import { syncBuiltinESMExports } from 'node:module'
+import { setImmediate, setTimeout } from 'node:timers/promises'
 import { types } from 'node:util'
 import { Script } from 'node:vm'
+import type { Event } from '../history/event.ts'
 import { simWorld } from '../worlds/sim/sim-world.ts'
-import type { InstantWorld } from '../worlds/world.ts'
+import type { InstantWorld, World } from '../worlds/world.ts'
 import { onBusyMachine } from './busy.ts'
 import { Sampler, STRETCH_FILE } from './sampler.ts'
 
@@ -31,9 +34,27 @@ export function guardProcess(): Disposable {
     if (pid > 0 && pid !== process.pid) return kill(pid, signal)
     throw new ProcessEnded(`process.kill(${pid}, ${signal ?? 'SIGTERM'})`, killed)
   }
+  syncBuiltinESMExports() // for whoever imports them by name
   const { exit, abort, kill: killing } = before
-  return { [Symbol.dispose]: () => void Object.defineProperties(process, { exit, abort, kill: killing }) }
+  return {
+    [Symbol.dispose]() {
+      Object.defineProperties(process, { exit, abort, kill: killing })
+      syncBuiltinESMExports()
+    },
+  }
 }
+
+/** What a platform has set off beside its programs gets its turn: a promise that nobody waits for, a timer that is due. */
+export const straysHappen = (): Promise<void> => setTimeout(0)
+
+/** How a history says that the platform has ended its process outside of any program. */
+export function processCrashed(stack: string, at: number): Event {
+  const source = 'platform'
+  return { id: `${source}/1`, at, source, seq: 1, kind: 'program.crashed', program: 'process', stack, final: true }
+}
+
+export const stackOf = (error: unknown): string =>
+  error instanceof Error ? (error.stack ?? error.message) : String(error)
 
 /** A stretch of a trial takes milliseconds of processor time. */
 const LONGEST_STRETCH_MS = 3_000
@@ -65,12 +86,28 @@ function within(stretch: () => void): { readonly at: string | undefined } | unde
   }
 }
 
+/** The simulation, for the reference: it neither ends this process nor computes for ever. */
+export const trustedSim: World = {
+  name: 'sim',
+  run: (trial, signal) => simWorld.run({ ...trial, between: () => setImmediate() }, signal),
+}
+
 /** The simulation, for a platform that may do anything. Only `run` holds the process: a hunt holds its own, for good. */
 export const boundedSim: InstantWorld = {
   name: 'sim',
-  async run(trial) {
+  async run(trial, signal) {
     using _held = guardProcess()
-    return boundedSim.runNow(trial)
+    let stray: string | undefined
+    const note = (error: unknown): void => void (stray ??= stackOf(error))
+    process.on('uncaughtException', note)
+    try {
+      const recording = await trustedSim.run({ ...trial, within }, signal)
+      await straysHappen()
+      if (stray === undefined) return recording
+      return { ...recording, events: [...recording.events, processCrashed(stray, recording.endedAt)] }
+    } finally {
+      process.off('uncaughtException', note)
+    }
   },
   runNow: (trial) => simWorld.runNow({ ...trial, within }),
 }

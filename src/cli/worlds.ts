@@ -2,9 +2,8 @@
 
 import type { DockerWorldOptions } from '../worlds/docker/docker-world.ts'
 import type { World } from '../worlds/world.ts'
-import { simWorld } from '../worlds/sim/sim-world.ts'
 import type { LoadedPlatform } from './platforms.ts'
-import { boundedSim } from './subject.ts'
+import { boundedSim, trustedSim } from './subject.ts'
 import { sweepLater } from './sweeper.ts'
 
 export type WorldName = 'sim' | 'docker'
@@ -17,9 +16,8 @@ export async function openWorld(
   { module }: LoadedPlatform,
   { onProgress, onAddresses }: WorldOptions,
 ): Promise<World & AsyncDisposable> {
-  // the reference neither ends this process nor computes for ever
   if (name === 'sim')
-    return { ...(module === undefined ? simWorld : boundedSim), [Symbol.asyncDispose]: async () => {} }
+    return { ...(module === undefined ? trustedSim : boundedSim), [Symbol.asyncDispose]: async () => {} }
   const { dockerWorld } = await import('../worlds/docker/docker-world.ts')
   return dockerWorld({
     ...(onProgress && { onProgress }),

@@ -4,19 +4,14 @@
 import type { Caught, HuntOutcome } from '../../harness/hunt.ts'
 import type { HuntTally } from '../../harness/hunt-tally.ts'
 import { judge } from '../../harness/judge.ts'
-import type { Event } from '../../history/event.ts'
 import { noCrash } from '../../invariants/no-crash.ts'
+import { processCrashed } from '../subject.ts'
 import type { Died } from './hand.ts'
 
 export const diedIn = (died: Died, tally: HuntTally): HuntOutcome => ({ kind: 'found', tally, ...deathOf(died) })
 
 export function deathOf({ schedule, died, run }: Died): Caught {
-  const source = 'platform'
-  const crashed: Event = {
-    ...{ id: `${source}/1`, at: 0, source, seq: 1 },
-    ...{ kind: 'program.crashed', program: 'process', stack: died, final: true },
-  }
-  const recording = { events: [crashed], endedAt: 0, details: { store: 'simulated etcd' } }
+  const recording = { events: [processCrashed(died, 0)], endedAt: 0, details: { store: 'simulated etcd' } }
   return {
     invariant: noCrash.id,
     run,

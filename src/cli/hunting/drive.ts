@@ -77,10 +77,11 @@ export class HuntThreads implements AsyncDisposable {
 
   /**
    * The name of the platform, once that is loaded.
-   * @throws UsageError where it cannot be
+   * @throws UsageError where it cannot be; Interrupted where a signal came and it still is not
    */
   get platform(): Promise<string> {
-    return Promise.race(this.#hands.map(({ platform }) => platform))
+    const givenUp = this.#givenUp.promise.then(() => Promise.reject<string>(this.signal.reason as Error))
+    return Promise.race([...this.#hands.map(({ platform }) => platform), givenUp])
   }
 
   /**

@@ -5,6 +5,7 @@ import type { HuntTally } from '../../harness/hunt-tally.ts'
 import type { Shrunk, Timed } from '../../harness/hunter.ts'
 import type { Schedule } from '../../schedule/schedule.ts'
 import { UsageError } from '../exit.ts'
+import { stackOf } from '../subject.ts'
 import type { Found, HuntMessage, ThreadData } from './thread.ts'
 
 const THREAD = new URL(`./thread${import.meta.url.endsWith('.ts') ? '.ts' : '.js'}`, import.meta.url)
@@ -44,9 +45,7 @@ export class Hand implements AsyncDisposable {
     this.#listener = listener
     this.#worker = new Worker(THREAD, { workerData, resourceLimits: { maxYoungGenerationSizeMb: YOUNG_MB } })
     this.#worker.on('message', (message: HuntMessage) => this.#hear(message))
-    this.#worker.on('error', (error) =>
-      this.#ended(error instanceof Error ? (error.stack ?? error.message) : String(error)),
-    )
+    this.#worker.on('error', (error) => this.#ended(stackOf(error)))
     this.#worker.on('exit', () => this.#ended('the thread of the hunt has ended'))
     for (const { promise } of [this.#loaded, this.#done, this.#shrunk]) promise.catch(() => {}) // whoever waits is told
   }

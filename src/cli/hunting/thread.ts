@@ -20,7 +20,7 @@ import { UsageError } from '../exit.ts'
 import { ownPromises } from '../own-promises.ts'
 import { PlatformUnfit } from '../../worlds/platform-unfit.ts'
 import { loadPlatform } from '../platforms.ts'
-import { boundedSim, guardProcess } from '../subject.ts'
+import { boundedSim, guardProcess, straysHappen } from '../subject.ts'
 import type { Quiet } from './news.ts'
 import { type Shard, Shared } from './shared.ts'
 
@@ -118,7 +118,7 @@ async function work({ job, cells }: ThreadData): Promise<void> {
   }
 
   /** Whether the hunt ends there. */
-  function lookAt(batch: number): boolean {
+  async function lookAt(batch: number): Promise<boolean> {
     const tally = new Tally({ pairs: typeof quiet === 'object' })
     const report = (): void =>
       tell({
@@ -132,6 +132,7 @@ async function work({ job, cells }: ThreadData): Promise<void> {
     for (const schedule of batches.at(batch)) {
       if (!shared.wants(++run)) break
       const hit = hunter.look(schedule, tally)
+      if (path !== undefined) await straysHappen()
       ends = hit !== undefined && tellOf(hit)
       if (ends || (isLate() && !shared.hasFindAfter(run))) break
       if (clock() - toldAt < YIELD_MS) continue
@@ -145,7 +146,7 @@ async function work({ job, cells }: ThreadData): Promise<void> {
   // a hunt looks at one schedule at least, however short its time
   for (let first = true; first || !isLate(); first = false) {
     const batch = shared.takeBatch()
-    if (batch === undefined || lookAt(batch)) break
+    if (batch === undefined || (await lookAt(batch))) break
   }
   const orders = parentPort && on(parentPort, 'message')
   tell({ kind: 'done' })
@@ -156,7 +157,8 @@ async function work({ job, cells }: ThreadData): Promise<void> {
   }
 }
 
-guardProcess()
+const guard = guardProcess()
+process.on('uncaughtExceptionMonitor', () => guard[Symbol.dispose]()) // Node ends the thread by process.exit
 try {
   await work(workerData as ThreadData) // drive.ts alone starts this
 } catch (error) {

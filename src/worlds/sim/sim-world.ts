@@ -32,28 +32,38 @@ import type { SimContext } from './sim-context.ts'
 /** A local network. */
 const LATENCY = { leastMs: 1, mostMs: 5 } as const
 
-/** No trial lasts longer: ten days of virtual time. One that would is stuck, and that is the harness's fault. */
-const LONGEST_MS = 10 * 24 * 3600 * 1000
+/** No trial lasts ten days longer than its storm and its settling. One that would is stuck, and that is the harness's fault. */
+const SPARE_MS = 10 * 24 * 3600 * 1000
 
 /** How many operations are run at a stretch (see `Trial.within`): they take a few milliseconds. */
 const STRETCH = 20_000
 
 export const simWorld: InstantWorld = {
   name: 'sim',
-  run: async (trial) => simulate(trial),
-  runNow: simulate,
+  async run(trial, signal) {
+    const simulation = begun(trial)
+    while (simulation.goOn()) {
+      await trial.between?.()
+      signal?.throwIfAborted()
+    }
+    return simulation.recording()
+  },
+  runNow(trial) {
+    const simulation = begun(trial)
+    while (simulation.goOn());
+    return simulation.recording()
+  },
 }
 
-/**
- * @throws PlatformUnfit; Error when the trial comes to a stand before its conductor has ended, or when the conductor throws
- */
-function simulate(trial: Trial): Recording {
+/** @throws PlatformUnfit */
+function begun(trial: Trial): Simulation {
   const { name, programs = {} } = trial.platform
   if (Object.values(programs).some((program) => program !== undefined)) {
     throw new PlatformUnfit(`"${name}" has programs that run in containers only: play schedules with --world docker`)
   }
   const simulation = new Simulation(trial)
-  return simulation.run()
+  simulation.begin()
+  return simulation
 }
 
 class Simulation {
@@ -67,6 +77,8 @@ class Simulation {
   readonly #machines = new Map<string, SimMachine>()
   readonly #context: SimContext
   #ending: Ending<void> | undefined
+  /** A program of the platform kept the trial from going on, and has crashed. */
+  #isCut = false
 
   constructor(trial: Trial) {
     this.#trial = trial
@@ -102,37 +114,40 @@ class Simulation {
     }
   }
 
-  run(): Recording {
-    const { kernel, timers } = this.#runner
+  begin(): void {
+    const { kernel } = this.#runner
     const servers = startSideServers(this.#context)
     for (const machine of this.#machines.values()) if (machine.spec.spare !== true) machine.powerOn()
     kernel.start('conductor', this.#conductorHost(servers), this.#trial.conductor, (ending) => {
       this.#ending = ending
     })
-    const isCut = this.#advance()
-    const ending = this.#ending as Ending<void> | undefined // set by the callback, which the compiler does not see
+  }
+
+  /** @throws Error when the trial has come to a stand before its conductor ended, or when the conductor threw */
+  recording(): Recording {
+    const { timers } = this.#runner
+    const ending = this.#ending
     if (ending?.kind === 'threw') throw ending.error
-    if (ending?.kind !== 'returned' && !isCut) throw new Error(`the trial stands still at ${timers.now()} ms`)
+    if (ending?.kind !== 'returned' && !this.#isCut) throw new Error(`the trial stands still at ${timers.now()} ms`)
     return { events: this.#recorder.events, endedAt: timers.now(), details: { store: 'simulated etcd' } }
   }
 
-  /** Lets the trial run to its end. True: a program of the platform kept it from going on, and has crashed. */
-  #advance(): boolean {
+  /** Lets the trial run for a stretch. False: it has ended. */
+  goOn(): boolean {
     const { kernel, timers } = this.#runner
-    const { within } = this.#trial
-    const isOver = () => this.#ending !== undefined
+    const { within, tuning } = this.#trial
+    const longestMs = tuning.stormMs + tuning.settleMs + SPARE_MS
+    const until = kernel.resumed + STRETCH
+    const stretch = (): void => timers.advance(longestMs, () => this.#ending !== undefined || kernel.resumed > until)
     try {
-      if (within === undefined) timers.advance(LONGEST_MS, isOver)
-      while (within !== undefined && !isOver() && timers.now() < LONGEST_MS) {
-        const until = kernel.resumed + STRETCH
-        const stopped = within(() => timers.advance(LONGEST_MS, () => isOver() || kernel.resumed > until))
-        if (stopped) throw stoppedIn(kernel, stopped.at)
-      }
-      return false
+      if (within === undefined) stretch()
+      const stopped = within?.(stretch)
+      if (stopped) throw stoppedIn(kernel, stopped.at)
     } catch (error) {
-      if (error instanceof Runaway) return true
-      throw error
+      if (!(error instanceof Runaway)) throw error
+      this.#isCut = true
     }
+    return this.#ending === undefined && !this.#isCut && timers.now() < longestMs
   }
 
   #etcd(): SimCluster {
