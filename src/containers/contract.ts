@@ -38,6 +38,8 @@ export interface InForce {
   readonly witness: string
   /** @returns what showed that it is over */
   mend(): Promise<string>
+  /** Once it is over: why the container is not as it was, such as a program that does not start again. Absent: it always is. */
+  readonly harm?: (() => Promise<string | undefined>) | undefined
 }
 
 /** Does things to containers. Whatever is in force when it is disposed of is mended first. */

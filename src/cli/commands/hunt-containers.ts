@@ -8,11 +8,11 @@ import { conclude, runWords } from '../containers/results.ts'
 import { ContainerDirectory } from '../containers/directory.ts'
 import { liveClock } from '../containers/live-clock.ts'
 import { openServices, projectOf, placeOf, toldPlainly, triedServices } from '../containers/services.ts'
-import { EXIT, type ExitCode, UsageError } from '../exit.ts'
+import { EXIT, type ExitCode, explain, UsageError } from '../exit.ts'
 import { Interrupt } from '../interrupt.ts'
 import { runId } from '../results.ts'
 import { progress } from '../progress.ts'
-import { paint, print } from '../terminal.ts'
+import { paint, print, warn } from '../terminal.ts'
 
 export interface HuntContainersOptions extends ContainerFlags {
   readonly seed?: number
@@ -55,6 +55,7 @@ export async function huntContainersCommand(
         maxRuns: options.runs ?? MOST_RUNS,
         onRun: (run) => line.say(runWords(run)),
         onFind: ({ schedule }) => directory.keep(schedule),
+        onFailure: (error) => warn(`${paint.yellow('not made smaller')} ${explain(error).text}`),
       })
     })
     line.stop()

@@ -1,14 +1,14 @@
 // What a run or a hunt on services of one's own leaves behind: under `reports/runs/<id>` unless told otherwise.
 
-import { writeFileSync } from 'node:fs'
+import { renameSync, writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { formatFaultSchedule } from '../../containers/trial/codec.ts'
 import { type ContainerResult, formatContainerResult } from '../../containers/trial/result.ts'
 import type { FaultSchedule } from '../../containers/trial/schedule.ts'
 import { containerPage } from '../../reporting/containers/page.ts'
 import { containerSummary } from '../../reporting/containers/summary.ts'
-import { claim, writing } from '../claim.ts'
-import { reasonOf, replaceFile } from '../replace-file.ts'
+import { claim } from '../claim.ts'
+import { beside, reasonOf, replaceFile } from '../replace-file.ts'
 import { paint, print, warn } from '../terminal.ts'
 
 const SCHEDULE = 'schedule.json'
@@ -34,9 +34,15 @@ export class ContainerDirectory implements Disposable {
     this.#claim = claim(path, Object.keys(FILES))
   }
 
-  /** The schedule that is known so far: a hunt may be killed. */
+  /** The schedule that is known so far: a hunt may be killed. Where it cannot be written, `write` tries again, and says so. */
   keep(schedule: FaultSchedule): void {
-    writing(this.path, () => writeFileSync(join(this.path, SCHEDULE), formatFaultSchedule(schedule)))
+    const file = join(this.path, SCHEDULE)
+    try {
+      writeFileSync(beside(file), formatFaultSchedule(schedule))
+      renameSync(beside(file), file)
+    } catch {
+      // the one that was kept before stays
+    }
   }
 
   /** Writes all that can be written, and says where it is. */
@@ -47,6 +53,7 @@ export class ContainerDirectory implements Disposable {
         await replaceFile(file, textOf(result))
       } catch (error) {
         warn(`${file}: cannot be written (${reasonOf(error)})`)
+        if (name === SCHEDULE) warn(`save this as a file, and run that:\n${textOf(result).trimEnd()}`)
       }
     }
     if (quiet) return

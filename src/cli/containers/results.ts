@@ -28,7 +28,7 @@ export interface AboutRun extends TriedServices {
 export async function conclude(trial: Trial, about: AboutRun, directory: ContainerDirectory): Promise<Verdict> {
   const { id, compose, workload, startedAt, seed = 0, hunt, json } = about
   const result: ContainerResult = {
-    ...{ seatrial: 'container-result', version: 1, id, compose, workload, trial, verdict: verdictOf(trial.judgement) },
+    ...{ seatrial: 'container-result', version: 1, id, compose, workload, trial, verdict: verdictOf(trial, hunt) },
     ...(hunt && { hunt: toldOf(hunt, seed) }),
     environment: { seatrial: version, node: process.version, startedAt: startedAt.toISOString() },
     wallMs: Date.now() - startedAt.getTime(),
@@ -39,8 +39,11 @@ export async function conclude(trial: Trial, about: AboutRun, directory: Contain
   return result.verdict
 }
 
-function toldOf({ runs, ended, faults, refused, goals, found }: ContainerHunt, seed: number): HuntedContainers {
-  const told = { seed, runs, ended, faults, refused, goals }
+function toldOf(
+  { runs, ended, faults, refused, unchecked, goals, found }: ContainerHunt,
+  seed: number,
+): HuntedContainers {
+  const told = { seed, runs, ended, faults, refused, unchecked, goals }
   if (!found) return told
   const { run, seen, of, from, runs: smaller } = found
   return { ...told, found: { run, seen, of, fromSteps: from.steps.length, runs: smaller } }
@@ -48,4 +51,4 @@ function toldOf({ runs, ended, faults, refused, goals, found }: ContainerHunt, s
 
 /** `run 12: 3 faults, holds` */
 export const runWords = ({ run, trial, smaller }: HuntedRun): string =>
-  `run ${run}${smaller ? ', making it small' : ''}: ${count(trial.schedule.steps.length, 'fault')}, ${verdictOf(trial.judgement)}`
+  `run ${run}${smaller ? ', making it small' : ''}: ${count(trial.schedule.steps.length, 'fault')}, ${verdictOf(trial)}`

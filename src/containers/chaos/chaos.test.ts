@@ -50,7 +50,7 @@ describe('what is done', () => {
   /** Plays two hangs on a clock that costs nothing. */
   async function play(
     check: Check | undefined,
-    { graceMs = 0, refuse = false, stuck = false, beginsInMs = 0, ctrlCAt = Infinity } = {},
+    { graceMs = 0, refuse = false, stuck = false, dies = false, beginsInMs = 0, ctrlCAt = Infinity } = {},
   ) {
     let nowMs = 0
     let atOnce = 0
@@ -68,7 +68,7 @@ describe('what is done', () => {
           inForce.delete(fault)
           return 'it goes on'
         }
-        return { witness: 'it hangs', mend }
+        return { witness: 'it hangs', mend, ...(dies && { harm: async () => 'it has ended' }) }
       },
       async [Symbol.asyncDispose]() {},
     }
@@ -136,8 +136,8 @@ describe('what is done', () => {
     expect(await play(check, options)).toMatchObject({ verdict, mended: true, atOnce, told })
   })
 
-  test('what cannot be mended ends it', async () => {
+  test.each([{ stuck: true }, { dies: true }])('what is not as it was ends it: %j', async (how) => {
     const told = ['begins', 'began', 'stuck']
-    expect(await play(failing(0, 0), { stuck: true })).toMatchObject({ verdict: 'undecided', mended: false, told })
+    expect(await play(failing(0, 0), how)).toMatchObject({ verdict: 'undecided', mended: !how.stuck, told })
   })
 })

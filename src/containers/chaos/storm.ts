@@ -4,6 +4,9 @@ import { CannotDo, type InForce } from '../contract.ts'
 import type { Around } from './conduct.ts'
 import type { Step } from './plan.ts'
 
+/** A program that cannot start again has ended by then. */
+const STARTS_MS = 500
+
 export class Storm {
   faults = 0
   /** Something could not be mended. */
@@ -44,6 +47,9 @@ export class Storm {
     await clock.sleep(step.fault.forMs, this.until)
     try {
       const says = await inForce.mend()
+      if (inForce.harm) await clock.sleep(STARTS_MS, this.until)
+      const harm = await inForce.harm?.()
+      if (harm !== undefined) throw new Error(harm)
       tell({ kind: 'ended', step, says })
     } catch (error) {
       this.stuck = true

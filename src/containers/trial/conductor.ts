@@ -35,6 +35,9 @@ export class ScheduleMisfit extends Error {
 export const brokenIn = ({ judgement }: Pick<Trial, 'judgement'>): readonly PromiseVerdict[] =>
   judgement.promises.filter(({ verdict }) => verdict === 'violated')
 
+/** How many of its faults were in force. */
+export const faultsIn = ({ events }: Trial): number => events.filter(({ kind }) => kind === 'fault.started').length
+
 /** @throws ScheduleMisfit; the signal's reason when it is given up; whatever the engine and the workload throw */
 export async function runTrial(schedule: FaultSchedule, options: TrialOptions): Promise<Trial> {
   const { start, signal, onEvent } = options
@@ -59,7 +62,8 @@ export async function runTrial(schedule: FaultSchedule, options: TrialOptions): 
     await workload.run(storm.over)
   }
   signal.throwIfAborted()
-  return { schedule, services, events, judgement: judge(events.filter(isOfWorkload)), logs: await logsOf(subject) }
+  const judgement = judge(events.filter(isOfWorkload), workload.plan.endings)
+  return { schedule, services, events, judgement, logs: await logsOf(subject) }
 }
 
 const isOfWorkload = (event: TrialEvent): event is WorkloadEvent =>

@@ -20,6 +20,8 @@ export interface HuntOptions extends Omit<TrialOptions, 'onEvent'> {
   readonly onRun?: (run: HuntedRun) => void
   /** Told of the find, and of each that is smaller: whatever happens next, that much is known. */
   readonly onFind?: (trial: Trial) => void
+  /** Told why a find is made no smaller. */
+  readonly onFailure?: (error: unknown) => void
 }
 
 export interface HuntedRun {
@@ -45,6 +47,8 @@ export interface ContainerHunt {
   readonly faults: Readonly<Record<string, number>>
   /** Why kinds of faults were given up. */
   readonly refused: Readonly<Record<string, string>>
+  /** In so many runs with faults nobody looked at what was left in the end. */
+  readonly unchecked: number
   /** What at least one of its runs should do. */
   readonly goals: readonly WorkloadGoal[]
   readonly found?: Found
@@ -62,19 +66,21 @@ export async function huntContainers(options: HuntOptions): Promise<ContainerHun
     ...{ seed: options.seed, lastsMs: options.lastsMs },
   }
   let runs = 0
+  let unchecked = 0
   let goals: readonly WorkloadGoal[] = []
   let last: Trial | undefined
   const play = async (schedule: FaultSchedule, smaller?: true): Promise<Trial | undefined> => {
     const trial = await unlessGivenUp(runTrial(schedule, options), signal)
     if (trial === undefined) return undefined
     runs++
+    if (schedule.steps.length > 0 && trial.judgement.unchecked !== undefined) unchecked++
     tally(trial, faults, refused)
     goals = goalsOf([{ goals }, trial.judgement])
     onRun?.({ run: runs, trial, ...(smaller && { smaller }) })
     return trial
   }
   const ended = (how: ContainerHunt['ended'], found?: Found): ContainerHunt => ({
-    ...{ runs, ms: clock.now() - began, ended: how, faults, refused, goals },
+    ...{ runs, ms: clock.now() - began, ended: how, faults, refused, unchecked, goals },
     ...(found && { found }),
     ...(last && { last }),
   })
@@ -93,7 +99,8 @@ export async function huntContainers(options: HuntOptions): Promise<ContainerHun
       const smaller = await makeSmaller(trial, {
         bug: bugOf(broken),
         known: run === 1 ? [] : [calm],
-        play: (candidate) => play(candidate, true),
+        // whatever fails now, the find is not lost over it
+        play: (candidate) => play(candidate, true).catch((error: unknown) => void options.onFailure?.(error)),
         onBest: (best) => onFind?.(best.trial),
         stop: () => signal.aborted || clock.now() >= until,
         settle: () => clock.now() >= foundAt + (until - foundAt) * SEARCHED,

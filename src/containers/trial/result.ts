@@ -1,9 +1,9 @@
 // The versioned result of a run or a hunt on people's own containers: all that its reports need, and what a replay takes.
 
 import { z } from 'zod'
-import type { WorkloadGoal, WorkloadJudgement } from '../workload/judge.ts'
+import type { WorkloadGoal } from '../workload/judge.ts'
 import { faultScheduleOf, FaultScheduleInvalid, jsonOf, writtenSchedule } from './codec.ts'
-import type { Trial } from './conductor.ts'
+import { faultsIn, type Trial } from './conductor.ts'
 import type { ContainerHunt } from './hunt.ts'
 import type { FaultSchedule } from './schedule.ts'
 
@@ -30,7 +30,8 @@ export interface ContainerResult extends TriedServices {
 }
 
 /** What is told of the hunt around the run. */
-export interface HuntedContainers extends Pick<ContainerHunt, 'runs' | 'ended' | 'faults' | 'refused'> {
+export interface HuntedContainers
+  extends Pick<ContainerHunt, 'runs' | 'ended' | 'faults' | 'refused'>, Partial<Pick<ContainerHunt, 'unchecked'>> {
   readonly seed: number
   readonly goals: readonly WorkloadGoal[]
   readonly found?: {
@@ -46,10 +47,22 @@ export interface HuntedContainers extends Pick<ContainerHunt, 'runs' | 'ended' |
 
 export type Verdict = 'holds' | 'violated' | 'undecided' | 'harness-fault'
 
-export function verdictOf({ unready, promises }: WorkloadJudgement): Verdict {
+/** @param hunt around the run; absent: it stands alone */
+export function verdictOf(trial: Trial, hunt?: Pick<HuntedContainers, 'runs' | 'faults' | 'unchecked'>): Verdict {
+  const { unready, promises } = trial.judgement
   if (unready !== undefined) return 'harness-fault'
   if (promises.some(({ verdict }) => verdict === 'violated')) return 'violated'
-  return promises.some(({ verdict }) => verdict === 'held') ? 'holds' : 'undecided'
+  return whyUndecided(trial, hunt) === undefined ? 'holds' : 'undecided'
+}
+
+/** Why what has broken nothing shows nothing either; undefined: it does. */
+export function whyUndecided(trial: Trial, hunt?: Parameters<typeof verdictOf>[1]): string | undefined {
+  const { promises, unchecked } = trial.judgement
+  if (!promises.some(({ verdict }) => verdict === 'held')) return 'no command of the workload came to its end'
+  if (!hunt) return trial.schedule.steps.length > 0 && faultsIn(trial) === 0 ? 'each fault was refused' : unchecked
+  if (Object.keys(hunt.faults).length === 0) return 'the hunt ended before any fault was in force'
+  // its first run has no faults
+  return (hunt.unchecked ?? 0) >= hunt.runs - 1 ? 'no run with faults came to its last check' : undefined
 }
 
 /** Writes a result as JSON, a line for each event. */

@@ -20,10 +20,13 @@ export function shop({
   chance = () => true,
   refuses = [],
   firstFails = false,
+  hangs = false,
 }: {
   chance?: (run: number) => boolean
   refuses?: readonly ContainerFault['do'][]
   firstFails?: boolean
+  /** A driver that meets a cut never ends. */
+  hangs?: boolean
 } = {}): Shop {
   const clock = new JumpingClock()
   const counts = { started: 0, running: 0 }
@@ -48,6 +51,10 @@ export function shop({
             await clock.sleep(100, signal)
             if (name === 'first_open') return { code: firstFails ? 1 : 0, output: firstFails ? 'no such table' : '' }
             if (name === 'parallel_driver_add') {
+              if (hangs && world.cut > 0) {
+                await clock.sleep(3_600_000, signal)
+                return { code: undefined, output: '' }
+              }
               world.added++
               handOver()
               return { code: 0, output: `added ${world.added}` }

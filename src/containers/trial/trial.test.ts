@@ -133,6 +133,18 @@ describe('a hunt', () => {
     expect(runs).toBe(world.counts.started)
   })
 
+  test('keeps its find where the services do not start again', async () => {
+    const world = shop()
+    const failures: unknown[] = []
+    let isFound = false
+    const { found } = await hunt(world, {
+      start: (signal) => (isFound ? Promise.reject(new Error('the engine is gone')) : world.start(signal)),
+      onFind: () => (isFound = true),
+      onFailure: (error) => failures.push(error),
+    })
+    expect([found?.promise, failures]).toEqual(['exit: finally_count', [new Error('the engine is gone')]])
+  })
+
   test('ends with its budget, and does not draw again what the host refuses', async () => {
     const world = shop({ refuses: ['cut'] })
     const { ended, refused, faults, ms } = await hunt(world, { budgetMs: 300_000 })

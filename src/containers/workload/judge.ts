@@ -34,12 +34,15 @@ export interface WorkloadGoal {
 export interface WorkloadJudgement {
   /** Why the run says nothing about the services: it could not be set up. Nothing had been done to them until then. */
   readonly unready?: string
+  /** Why nobody has looked at what was left in the end, though the workload has a command for that. */
+  readonly unchecked?: string
   /** What programs assert comes first: it is nearer to the cause than the exit code that follows from it. */
   readonly promises: readonly PromiseVerdict[]
   readonly goals: readonly WorkloadGoal[]
 }
 
-export function judge(events: readonly WorkloadEvent[]): WorkloadJudgement {
+/** @param endings the commands of which one was to end the run */
+export function judge(events: readonly WorkloadEvent[], endings: readonly string[] = []): WorkloadJudgement {
   const { promises, goals } = judgeAssertions(events)
   const commands = Map.groupBy(events.filter(isOfCommand), ({ command }) => command)
   const setUp = [...commands].filter(([command]) => kindOf(command) === 'first')
@@ -47,11 +50,23 @@ export function judge(events: readonly WorkloadEvent[]): WorkloadJudgement {
   const others = [...commands]
     .filter(([command]) => kindOf(command) !== 'first')
     .toSorted(([a], [b]) => (a < b ? -1 : 1))
+  const unchecked = failed ? undefined : whyUnchecked(events.filter(isEnded), endings)
   return {
     ...(failed ? { unready: `${failed.command} ${howItEnded(failed)}` } : {}),
+    ...(unchecked !== undefined && { unchecked }),
     promises: [...promises, ...others.map(([command, of]) => judgeCommand(command, of.filter(isEnded)))],
     goals,
   }
+}
+
+function whyUnchecked(ended: readonly CommandEnded[], endings: readonly string[]): string | undefined {
+  const [wanted] = endings
+  if (wanted === undefined) return undefined
+  const ending = ended.find(({ command }) => endings.includes(command))
+  if (ending)
+    return ending.code !== undefined || isStuck(ending) ? undefined : `${ending.command} ${howItEnded(ending)}`
+  const driver = ended.findLast(({ code }) => code === undefined)
+  return `${wanted} was left out${driver ? `, since ${driver.command} did not come to its end` : ''}`
 }
 
 /** Goals of a whole hunt: each is met once one run has met it. */

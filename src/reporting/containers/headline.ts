@@ -1,6 +1,7 @@
 // What came of a run or a hunt on people's own containers, in one sentence.
 
-import type { ContainerResult } from '../../containers/trial/result.ts'
+import { faultsIn } from '../../containers/trial/conductor.ts'
+import { type ContainerResult, whyUndecided } from '../../containers/trial/result.ts'
 import { faultWords } from '../../containers/trial/words.ts'
 import { durationText } from '../../containers/trial/duration.ts'
 import { shortened } from '../printable.ts'
@@ -19,15 +20,16 @@ export function containerHeadline(result: ContainerResult): string {
     case 'harness-fault':
       return `The trial says nothing about the services: ${shortened(judgement.unready ?? 'it failed', LONGEST)}.`
     case 'undecided':
-      return 'Nothing was put to the test: no command of the workload came to its end.'
+      return `No grounds to say: ${shortened(whyUndecided(result.trial, result.hunt) ?? 'nothing was tried', LONGEST)}.`
     case 'holds': {
       const held = judgement.promises.filter(({ verdict }) => verdict === 'held').length
       const faults = Object.values(result.hunt?.faults ?? {}).reduce((all, times) => all + times, 0)
-      const steps = result.trial.schedule.steps.length
+      const { unchecked = 0 } = result.hunt ?? {}
+      const but = unchecked === 0 ? '' : `; ${count(unchecked, 'run')} never came to the last check`
       const through = result.hunt
         ? `${count(result.hunt.runs, 'run')} with ${count(faults, 'fault')}`
-        : count(steps, 'fault')
-      return `${count(held, 'promise holds', 'promises hold')}, through ${through}.`
+        : count(faultsIn(result.trial), 'fault')
+      return `${count(held, 'promise holds', 'promises hold')}, through ${through}${but}.`
     }
   }
 }

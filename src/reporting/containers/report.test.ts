@@ -12,7 +12,7 @@ async function resultOf(steps: readonly object[], options = {}): Promise<Contain
   const trial = await world.clock.through(runTrial(schedule, { ...world, signal: new AbortController().signal }))
   return {
     ...{ seatrial: 'container-result', version: 1, id: 'x', compose: ['compose.yaml'], workload: 'test:/test' },
-    ...{ trial, verdict: verdictOf(trial.judgement), wallMs: 12_000, replay: 'npx seatrial replay reports/runs/x' },
+    ...{ trial, verdict: verdictOf(trial), wallMs: 12_000, replay: 'npx seatrial replay reports/runs/x' },
     environment: { seatrial: '1', node: 'v24', startedAt: '2026-01-01T00:00:00Z' },
   }
 }
@@ -51,6 +51,29 @@ test('what holds, and what cannot be set up, is said as plainly', async () => {
   expect(await of([cut], { firstFails: true })).toBe(
     '! HARNESS FAULT  The trial says nothing about the services: first_open ended with code 1: no such table.',
   )
+})
+
+test('nothing is said to hold through faults that were refused, or without the last check', async () => {
+  const of = async (...given: Parameters<typeof resultOf>) =>
+    containerSummary(await resultOf(...given), { colour: false })
+  const [early, hang] = [
+    { ...cut, at: '1s' },
+    { at: '1s', do: 'hang', service: 'c', for: '1s' },
+  ]
+  expect(await of([cut], { refuses: ['cut'] })).toMatch(
+    /^\? UNDECIDED {2}No grounds to say: each fault was refused\.[^]*! step 1 was not tried: this kernel cannot cut/,
+  )
+  expect(await of([early, hang], { refuses: ['cut'] })).toMatch(/^✔ HOLDS {2}2 promises hold, through 1 fault\./)
+  expect(await of([early], { hangs: true })).toMatch(
+    /^\? UNDECIDED .*finally_count was left out, since parallel_driver_add did not come to its end/,
+  )
+})
+
+test('nor of a hunt that has come to no fault, or with none of them to the last check', async () => {
+  const { trial } = await resultOf([])
+  expect(verdictOf(trial, { runs: 1, faults: {}, unchecked: 0 })).toBe('undecided')
+  expect(verdictOf(trial, { runs: 3, faults: { cut: 2 }, unchecked: 2 })).toBe('undecided')
+  expect(verdictOf(trial, { runs: 3, faults: { cut: 2 }, unchecked: 1 })).toBe('holds')
 })
 
 test('a promise that breaks all the time is told once, and counted', async () => {

@@ -90,7 +90,11 @@ function promiseLines({ trial, hunt }: ContainerResult, colours: Colours): reado
 }
 
 /** What this host could not do was not put to the test. */
-const refusedLines = ({ hunt }: ContainerResult): readonly string[] =>
-  Object.entries(hunt?.refused ?? {}).map(
-    ([kind, why]) => `  ! ${kind} was not tried: ${shortened(printableLine(why), LONGEST)}`,
-  )
+function refusedLines({ hunt, trial }: ContainerResult): readonly string[] {
+  const refused = hunt
+    ? Object.entries(hunt.refused)
+    : trial.events.flatMap((event) =>
+        event.kind === 'fault.refused' ? [[`step ${event.step}`, event.why] as const] : [],
+      )
+  return refused.map(([what, why]) => `  ! ${what} was not tried: ${shortened(printableLine(why), LONGEST)}`)
+}

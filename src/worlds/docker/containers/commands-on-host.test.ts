@@ -43,6 +43,14 @@ printf '{"a":1}\\n{"b"' >>"$ANTITHESIS_SDK_LOCAL_OUTPUT"; exit 3`,
   expect([await commands.readAssertions(), await commands.readAssertions()]).toEqual([['{"a":1}'], []])
 })
 
+test('a command ends though a daemon that it has started keeps its output', async () => {
+  const daemon = `require('child_process').spawn('sleep', ['60'], { detached: true, stdio: 'inherit' })`
+  await save('first_a', `#!${process.execPath}\nconst child = ${daemon}\nconsole.log(String(child.pid))\nchild.unref()`)
+  const { code, output } = await commands.run('first_a', never)
+  process.kill(Number(output))
+  expect(code).toBe(0)
+})
+
 test('lists the commands of folders only where it has none itself, and runs them there', async () => {
   await mkdir(join(folder, 'main'))
   await save('main/anytime_a', '#!/bin/sh\nexit 4')

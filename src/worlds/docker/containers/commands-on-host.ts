@@ -60,7 +60,11 @@ export class HostCommands implements CommandRunner, AsyncDisposable {
       if (signal.aborted) stopAll()
       child.once('error', (error) => reject(new CannotDo(`${name} cannot be started: ${oneLine(error)}`)))
       child.once('exit', () => {
-        const lingers = setTimeout(stopAll, LINGERS_MS)
+        const lingers = setTimeout(() => {
+          stopAll()
+          // a daemon has left the group, and would keep them open
+          for (const stream of [child.stdout, child.stderr]) stream.destroy()
+        }, LINGERS_MS)
         child.once('close', () => clearTimeout(lingers))
       })
       child.once('close', (code, killedBy) => {

@@ -40,7 +40,7 @@ export class Power {
       const ending = fault.do === 'hang' ? undefined : found.State.StartedAt
       paid = await owe(docker, { ...this.#making, id, ending })
       const witness = await this.#act(fault.do, target)
-      return { witness, mend: async () => this.#mend(fault.do, target, end) }
+      return { witness, mend: async () => this.#mend(fault.do, target, end), harm: async () => this.#harm(target) }
     } catch (error) {
       if (paid) await end()
       else this.#busy.delete(id)
@@ -80,10 +80,14 @@ export class Power {
     } catch (cause) {
       throw new Error(`${service} does not run again: ${oneLine(cause)}`, { cause })
     }
+    return (await this.#harm(target)) ?? (what === 'hang' ? `${service} goes on` : `${service} runs again`)
+  }
+
+  async #harm(target: Target): Promise<string | undefined> {
+    const { service } = target
     const state = (await look(this.#making.docker, target))?.State
     if (!state) return `${service} is gone: somebody has removed its container`
-    if (!state.Running) return `${service} was started, and has ended with exit status ${state.ExitCode}`
-    return what === 'hang' ? `${service} goes on` : `${service} runs again`
+    return state.Running ? undefined : `${service} was started, and has ended with exit status ${state.ExitCode}`
   }
 
   /** One that is cut, or that another one is cut from, does nothing before that is so again. */

@@ -123,7 +123,7 @@ class Hands implements ContainerHands {
         throw error
       }
     }
-    const kept: InForce = { witness: begun.witness, mend: () => (mended ??= mend()) }
+    const kept: InForce = { ...begun, mend: () => (mended ??= mend()) }
     this.#inForce.add(kept)
     return kept
   }
