@@ -31,7 +31,10 @@ export function sharesOf(maxRuns: number): number {
   return Math.ceil(batches / each)
 }
 
-/** @throws UsageError where another one has the name */
+/**
+ * One that is there already stays as it is on the server: somebody else may still lead it.
+ * @throws UsageError where another one has the name
+ */
 export async function begin(keys: Keys, wanted: Wanted): Promise<Campaign> {
   const { name, hunt, hasSeed, code, seconds } = wanted
   const time = seconds === undefined ? {} : { endsAt: (await keys.now()) + seconds * 1000 }
@@ -48,9 +51,7 @@ export async function begin(keys: Keys, wanted: Wanted): Promise<Campaign> {
       `there is a campaign "${name}" already, with other ${listed}; expected the same, --join, or another --campaign`,
     )
   }
-  const again = { ...there, ...time }
-  await keys.change(again)
-  return again
+  return { ...there, ...time }
 }
 
 /** What is typed otherwise than it is called here. A cluster's file brings several. */

@@ -6,6 +6,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals'
+import { begin, type Wanted } from './begin.ts'
+import { fingerprintOf } from './fingerprint.ts'
 import { type Campaign, Keys } from './campaign.ts'
 import { Lead } from './lead.ts'
 import { addressOf, Connection } from './queue.ts'
@@ -98,6 +100,20 @@ withRedis('a campaign', () => {
     await next.leave()
     await next.forget()
     expect(await connection.redis.keys('*')).toEqual([])
+  })
+
+  test('is not cut short by one who wants to lead it too', async () => {
+    const keys = new Keys(connection, 'led')
+    const wanted = {
+      name: 'led',
+      hunt: { seed: 7, maxRuns: 64 },
+      hasSeed: true,
+      code: await fingerprintOf(undefined),
+    } as Wanted
+    const first = await begin(keys, wanted)
+    expect(await begin(keys, { ...wanted, seconds: 1 })).toHaveProperty('endsAt')
+    expect(await keys.read()).toEqual(first)
+    await new Lead(connection, 'led', first).forget()
   })
 
   test('judges every schedule once, though a worker is killed in the middle of a share', async () => {

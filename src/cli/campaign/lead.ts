@@ -2,6 +2,7 @@
 // that it knows is on the server.
 
 import { randomUUID } from 'node:crypto'
+import { once } from 'node:events'
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Hunted } from '../../reporting/hunted.ts'
 import type { HuntEnd } from '../../reporting/result.ts'
@@ -12,6 +13,8 @@ import { type Connection, QueueUnavailable } from './queue.ts'
 
 /** It looks for news this often. */
 const LOOK_MS = 1_000
+/** After a signal the server has so long to tell what it has. */
+const PATIENCE_MS = 5_000
 /** So many jobs are sent to the server at once. */
 const AT_ONCE = 500
 /** Whoever leads says so, and is taken for dead after such a silence. */
@@ -94,16 +97,21 @@ export class Lead {
    * @returns what all of them have seen; undefined where none was judged
    */
   async untilOver(signal: AbortSignal, onNews: (news: News) => void): Promise<Hunted | undefined> {
+    const { end, lost } = await Promise.race([this.#ended(signal, onNews), unanswered(signal)])
+    const { hunted } = this.#joined
+    return hunted && whole(hunted, end, lost)
+  }
+
+  async #ended(signal: AbortSignal, onNews: (news: News) => void): Promise<Ended> {
     let end: HuntEnd | undefined
     while (!(end = signal.aborted ? 'interrupted' : await this.#look(onNews))) {
       await pause(LOOK_MS, undefined, { signal }).catch(() => {})
     }
     await this.#joined.hear()
-    const { hunted } = this.#joined
     const failed = await this.#queue.getFailed()
     const lost = failed.map(({ data, failedReason }) => `share ${data.share} (${failedReason})`)
     if (this.#isGone) lost.push('what was left when the campaign vanished from the server')
-    return hunted && whole(hunted, end, lost)
+    return { end, lost }
   }
 
   /** Takes the campaign away from the server. */
@@ -124,7 +132,9 @@ export class Lead {
     const { wait = 0, active = 0, completed = 0, failed = 0 } = counts
     if (completed > this.#joined.size) await this.#joined.hear()
     onNews({ campaign: this.#campaign, judged: this.#joined.size, underWay: active, hunted: this.#joined.hunted })
-    if (completed + failed === shares) return 'runs'
+    // a share that is taken late is judged by one schedule
+    const isCut = isLate && (this.#joined.hunted?.hunt.runs ?? 0) < this.#campaign.hunt.maxRuns
+    if (completed + failed === shares) return isCut ? 'time' : 'runs'
     return isLate && wait === 0 && active === 0 ? 'time' : undefined
   }
 
@@ -134,6 +144,19 @@ export class Lead {
     if (leads !== null && leads !== this.#me) throw new QueueUnavailable('somebody else leads this campaign now')
     await this.#redis.set(this.#post, this.#me, 'PX', SILENCE_MS)
   }
+}
+
+interface Ended {
+  readonly end: HuntEnd
+  /** What should have been judged and was not, a few words each. */
+  readonly lost: readonly string[]
+}
+
+/** Resolves a while after the signal: what was found must not wait for a server that is away. */
+async function unanswered(signal: AbortSignal): Promise<Ended> {
+  if (!signal.aborted) await once(signal, 'abort')
+  await pause(PATIENCE_MS, undefined, { ref: false })
+  return { end: 'interrupted', lost: ['what the server had when it stopped answering'] }
 }
 
 /** Shares that nobody was to judge any more are not missing. */

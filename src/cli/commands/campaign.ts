@@ -55,22 +55,23 @@ export async function leadCommand(job: HuntJob, options: LeadOptions): Promise<E
   const { campaign: name, out, json = false, workers: threads = availableParallelism() } = options
   using interrupt = new Interrupt()
   const signal = leaving(interrupt)
-  await using connection = await open(options)
   const code = await fingerprintOf(job.platform)
   const about = { world: 'sim', called: `hunt-${code.name}`, startedAt: new Date() } as const
   using directory = openDirectory(out, about)
+  await using connection = await open(options)
+  const keys = new Keys(connection, name)
   const { maxMs: _, ...hunt } = job
-  const campaign = await begin(new Keys(connection, name), { ...options, name, hunt, code })
+  const campaign = await begin(keys, { ...options, name, hunt, code })
   if (!json) for (const line of [...options.heading, ...headingOf(campaign, options)]) print(line)
   const lead = new Lead(connection, name, campaign)
   await lead.take(signal)
+  if (options.seconds !== undefined) await keys.change(campaign)
   await lead.fill()
   const judge = judgeFor(campaign, job.platform)
   await using worker = threads > 0 ? work(connection, campaign, { name, threads, judge, signal }) : undefined
   const seen = new Seen(json)
   const hunted = await lead.untilOver(signal, (news) => seen.hear(news))
   seen.stop()
-  await worker?.stop()
   if (!hunted) throw signal.aborted ? signal.reason : new QueueUnavailable('no share of the campaign was judged')
   const id = runId(about)
   const { result, written } = await writeHunt(directory, {
@@ -82,6 +83,7 @@ export async function leadCommand(job: HuntJob, options: LeadOptions): Promise<E
     printJoined(result, seen.judged)
     showFiles(result, written)
   }
+  await worker?.stop() // only now: the server may be away
   await lead.leave()
   if (!signal.aborted && !written.lost.has('result.json')) await lead.forget()
   else if (!json) print(`${paint.dim('goes on')}  the campaign is still there: the same command leads it again`)
