@@ -73,6 +73,7 @@ export const planOptions = (command: Command): Command =>
 
 /** @param given a cluster's name, or the path of a schedule that has it; absent: that of the options */
 export async function planCommand(given: string | undefined, options: PlanOptions): Promise<ExitCode> {
+  if (options.rollouts === 0) throw new UsageError('--rollouts: expected 1 or more')
   const setting = await settingOf(given, options)
   using interrupt = new Interrupt()
   const plans: Plan[] = []

@@ -92,6 +92,16 @@ describe('the address of a cluster that is up', () => {
     expect(played).toEqual([[step, { outcome: 'ok', detail: '203: DELETE /fleet/v1/units/a.service' }]])
   })
 
+  test('hands a slow upload to one machine alone, byte for byte', async () => {
+    const slow = createServer((asked, reply) => void setTimeout(() => asked.pipe(reply), 1_200))
+    await using _listens = await once(slow.listen(0, '127.0.0.1'), 'listening').then(() => slow)
+    await using other = await machine('m1', true)
+    await using bench = await opened([{ url: `http://127.0.0.1:${(slow.address() as AddressInfo).port}` }, other])
+    const body = Uint8Array.of(0xff, 0, 0xfe)
+    const answered = await fetch(`${bench.server.url}/app`, { method: 'POST', body })
+    expect([[...(await answered.bytes())], other.asked]).toEqual([[...body], []])
+  })
+
   test('says so when none does, and where there is nothing', async () => {
     await using gone = await machine('m0', false)
     await using bench = await opened([gone])
@@ -119,6 +129,9 @@ describe('the address of a cluster that is up', () => {
     const skipped = order(server, '{"do":"hang","machine":"m1","forMs":100}')
     server.observe({ ...at, kind: 'step.skipped', step: 2, does, why: 'step 1 has hold of m1' })
     expect(await (await skipped).json()).toMatchObject({ step: 2, done: false })
+    const refused = order(server, '{"do":"unlock","machine":"m1"}')
+    server.observe({ ...at, kind: 'operator.answered', step: 3, does, outcome: 'fail', detail: 'not a holder' })
+    expect(await (await refused).json()).toMatchObject({ step: 3, done: false })
   })
 
   test('takes no order any more once the cluster goes down, and says so', async () => {

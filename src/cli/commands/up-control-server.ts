@@ -75,10 +75,14 @@ export class ControlServer implements AsyncDisposable {
   /** Must get every event of the run: they tell the outcome of the steps that were ordered. */
   observe(event: Event): void {
     if (event.kind === 'operator.answered' || event.kind === 'step.skipped') {
-      const done = event.kind === 'operator.answered'
+      const done = event.kind === 'operator.answered' && event.outcome !== 'fail'
       this.#outcomeOf(event.step).resolve({ step: event.step, done, says: describeEvent(event) })
     } else if (event.kind === 'step.witnessed' && event.what === 'begin') {
-      this.#outcomeOf(event.step).resolve({ step: event.step, done: true, says: describeEvent(event) })
+      this.#outcomeOf(event.step).resolve({
+        step: event.step,
+        done: event.verdict !== 'unseen',
+        says: describeEvent(event),
+      })
     }
   }
 
@@ -116,7 +120,7 @@ export class ControlServer implements AsyncDisposable {
     }
     try {
       const { orders, topology } = this.#options
-      const step = orders.add(parseOrder(JSON.parse(await bodyOf(asked)), topology))
+      const step = orders.add(parseOrder(JSON.parse((await bodyOf(asked)).toString()), topology))
       if (step === undefined) refuse(reply, 409, 'the cluster is going down: it takes no more orders')
       else sendJson(reply, 200, await this.#outcomeOf(step).promise)
     } catch (error) {
@@ -137,7 +141,7 @@ export class ControlServer implements AsyncDisposable {
       .all()
       .machines.find(({ fleet }) => fleet !== undefined && new URL(fleet).host === target.server.host)
     const contentTypes = asked.headersDistinct['content-type'] ?? []
-    const request = { method: asked.method ?? '', target: asked.url ?? '', contentTypes, body }
+    const request = { method: asked.method ?? '', target: asked.url ?? '', contentTypes, body: body.toString() }
     const step = machine && orders.open ? orderOf(request, machine.id, { topology, steps: orders.steps }) : undefined
     if (!step) return sendRequest(target, asked, body)
     if (!(await fleetAnswers(target.server))) return undefined

@@ -2,12 +2,21 @@
 // other servers through it.
 
 import { type IncomingHttpHeaders, type IncomingMessage, request, type ServerResponse } from 'node:http'
-import { buffer, text } from 'node:stream/consumers'
+import { buffer } from 'node:stream/consumers'
 
 const MOST_BYTES = 1024 * 1024
 
-/** How long one machine may take to answer before the next is asked. Its answer may take as long as it likes. */
-const CONNECT_WITHIN_MS = 1_000
+/** How long one machine may be silent before the next is asked. */
+const SILENT_MS = 1_000
+
+/** What must not be done twice is waited for, and not asked of the next. */
+const DONE_ONCE = new Set(['POST', 'PATCH'])
+const PATIENCE_MS = 30_000
+const NOBODY_KNOWS: Answer = {
+  status: 504,
+  headers: { 'content-type': 'application/json' },
+  body: Buffer.from(`${JSON.stringify({ error: 'the machine does not answer, and may have done it' })}\n`),
+}
 
 export interface Answer {
   readonly status: number
@@ -22,7 +31,7 @@ export interface Target {
 }
 
 /** Forwards a request. Undefined: the server does not answer, or closes the connection too early. */
-export type SendRequest = (target: Target, asked: IncomingMessage, body: string) => Promise<Answer | undefined>
+export type SendRequest = (target: Target, asked: IncomingMessage, body: Buffer) => Promise<Answer | undefined>
 
 /** Forwards a request to the first of these servers that answers. */
 export async function forward(
@@ -41,16 +50,16 @@ export async function forward(
 }
 
 /** @throws RangeError where it is longer than is read */
-export async function bodyOf(message: IncomingMessage): Promise<string> {
+export async function bodyOf(message: IncomingMessage): Promise<Buffer> {
   if (Number(message.headers['content-length'] ?? 0) > MOST_BYTES) throw new RangeError('too long')
-  return text(message)
+  return buffer(message)
 }
 
 /** Whether the machine's fleet API answers, by its cheapest request. */
 export async function fleetAnswers(server: URL): Promise<boolean> {
   const headers = { connection: 'close' } // a reused connection may lead to an earlier boot
   try {
-    const signal = AbortSignal.timeout(CONNECT_WITHIN_MS)
+    const signal = AbortSignal.timeout(SILENT_MS)
     const answer = await fetch(new URL('/fleet/v1/discovery', server), { headers, signal })
     await answer.text() // else the connection stays open
     return answer.ok
@@ -62,14 +71,18 @@ export async function fleetAnswers(server: URL): Promise<boolean> {
 export function sendRequest(
   { server, path }: Target,
   asked: IncomingMessage,
-  body: string,
+  body: Buffer,
 ): Promise<Answer | undefined> {
   return new Promise((resolve) => {
     const { hostname, port, host } = server
     const headers = { ...asked.headers, host, connection: 'close' }
     const to = { hostname, port, path, method: asked.method, headers }
-    const sent = request({ ...to, timeout: CONNECT_WITHIN_MS, agent: false })
-    sent.on('timeout', () => sent.destroy())
+    const isDoneOnce = DONE_ONCE.has(asked.method ?? '')
+    const sent = request({ ...to, timeout: isDoneOnce ? PATIENCE_MS : SILENT_MS, agent: false })
+    sent.on('timeout', () => {
+      if (isDoneOnce) resolve(NOBODY_KNOWS)
+      sent.destroy()
+    })
     sent.on('error', () => resolve(undefined))
     sent.on('response', (response) => {
       const { statusCode: status = 502, headers } = response
