@@ -72,10 +72,10 @@ const mayHaveHeardLate = (view: View, stop: Stop): boolean =>
     ({ snapshot }) => isLaunchedThere(stop, snapshot) && saysStop(stop, snapshot),
   )
 
-/** Else the time before its first start would excuse every stop. */
-function isLaunchedThere({ unit, machine }: Stop, { jobs }: Snapshot): boolean {
+/** Else the time before the start of this file would excuse every stop. */
+function isLaunchedThere({ unit, machine, hash }: Stop, { jobs }: Snapshot): boolean {
   const job = jobs.get(unit)
-  return job?.target === machine && job.targetState === 'launched'
+  return job?.target === machine && job.targetState === 'launched' && job.unit?.hash === hash
 }
 
 /** The revision at which the machine got its claim of the file that lies there; undefined: it has none. */

@@ -57,7 +57,6 @@ const ownRelease = (view: View, { machine, group, started }: Reboot, revision: n
     ({ begun, ended }) =>
       begun.operation === 'release' &&
       ended?.outcome !== 'fail' &&
-      ended?.outcome !== 'conflict' &&
       begun.by === machine &&
       begun.group === group &&
       begun.base >= revision &&
