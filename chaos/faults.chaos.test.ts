@@ -110,7 +110,7 @@ const lockServerFaults: readonly (readonly Step[])[] = [
 const unitFaults: readonly (readonly Step[])[] = [
   [
     { when: at, do: 'refuse-starts', machine: 'm0', forMs: 8000 },
-    { when: at, do: 'slow-watches', machine: 'm0', delayMs: 300, forMs: 1500 },
+    { when: at, do: 'slow-watches', machine: 'm2', delayMs: 900, forMs: 1500 },
     // not before: whoever starts the unit needs the store
     { when: { on: 'unit.claimed', plusMs: 0 }, do: 'isolate-member', machine: 'm1', peer: 'm2', forMs: 2000 },
   ],

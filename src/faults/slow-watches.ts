@@ -44,8 +44,8 @@ export const slowWatchesFault: Fault<SlowWatches> = {
     return {
       *begun() {
         const first = yield* timed(step, 'slow', tuning)
-        // a machine's first call may be slow; to look for longer would make the fault last longer
-        return first.verdict === 'inconclusive' ? yield* timed(step, 'slow', tuning) : first
+        // on a busy host calls take their time, too; to look for long at once would make every such fault last longer
+        return first.verdict === 'inconclusive' ? yield* timed(step, 'slow', tuning, tuning.callTimeoutMs) : first
       },
       *mend() {
         yield* slowWatches(step.machine, 0)
@@ -62,8 +62,13 @@ export const slowWatchesFault: Fault<SlowWatches> = {
  * The machine makes a watch, the way that its programs go, and asks how far that has come. It does not wait for the whole delay: the fault
  * would last that much longer.
  */
-function* timed({ machine, delayMs }: SlowWatches, expected: 'slow' | 'quick', tuning: Tuning): Program<Observation> {
-  const withinMs = Math.min(delayMs, Math.ceil(tuning.callTimeoutMs / 4))
+function* timed(
+  { machine, delayMs }: SlowWatches,
+  expected: 'slow' | 'quick',
+  tuning: Tuning,
+  mostMs = Math.ceil(tuning.callTimeoutMs / 4),
+): Program<Observation> {
+  const withinMs = Math.min(delayMs, mostMs)
   const outcome = yield* askWatchTime(machine, withinMs, tuning.callTimeoutMs)
   if (outcome.kind !== 'ok') return { verdict: 'inconclusive', evidence: `${machine} was not there to ask` }
   const { value } = outcome
