@@ -92,22 +92,30 @@ export const trustedSim: World = {
   run: (trial, signal) => simWorld.run({ ...trial, between: () => setImmediate() }, signal),
 }
 
-/** The simulation, for a platform that may do anything. Only `run` holds the process: a hunt holds its own, for good. */
+/** The simulation, for a platform that may do anything. Only `run` holds the process: a hunt holds its own for good, and a test by `guardedSim`. */
 export const boundedSim: InstantWorld = {
   name: 'sim',
   async run(trial, signal) {
     using _held = guardProcess()
     let stray: string | undefined
-    const note = (error: unknown): void => void (stray ??= stackOf(error))
-    process.on('uncaughtException', note)
+    process.setUncaughtExceptionCaptureCallback((error) => void (stray ??= stackOf(error)))
     try {
       const recording = await trustedSim.run({ ...trial, within }, signal)
       await straysHappen()
       if (stray === undefined) return recording
       return { ...recording, events: [...recording.events, processCrashed(stray, recording.endedAt)] }
     } finally {
-      process.off('uncaughtException', note)
+      process.setUncaughtExceptionCaptureCallback(null)
     }
   },
   runNow: (trial) => simWorld.runNow({ ...trial, within }),
+}
+
+/** The same, in a process that is somebody else's between two trials. */
+export const guardedSim: InstantWorld = {
+  ...boundedSim,
+  runNow(trial) {
+    using _held = guardProcess()
+    return boundedSim.runNow(trial)
+  },
 }

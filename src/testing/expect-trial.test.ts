@@ -1,4 +1,4 @@
-import { existsSync, mkdtempSync, rmSync } from 'node:fs'
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, test } from '@jest/globals'
@@ -33,6 +33,25 @@ const noReboots: Invariant = {
   judge: ({ reboots }) =>
     each(reboots, ({ machine, started }) => ({ says: `${machine} did.`, at: started.at, events: [started.id] })),
 }
+
+test('a promise that there is not is refused, and not found to hold', async () => {
+  await expect(expectTrial(uncoordinated).toHold({ invariant: 'reboot-limt' })).rejects.toThrow(/"reboot-limit"/)
+})
+
+test('a platform that ends its process fails the test, and does not end it', async () => {
+  const exits: Platform = {
+    ...reference,
+    lockDaemon: () => process.exit(0),
+  }
+  await expect(expectTrial(exits).toHoldOn(oneReboot, { out })).rejects.toThrow('it ended its process')
+})
+
+test('what broke is said though its report cannot be written', async () => {
+  const blocked = join(out, '..', 'blocked')
+  writeFileSync(blocked, '')
+  const failing = expectTrial(reference).toHoldOn(oneReboot, { invariants: [noReboots], out: blocked })
+  await expect(failing).rejects.toThrow(/VIOLATED {2}m1 did\.[^]*not written: .*blocked/)
+})
 
 test('what holds passes', async () => {
   await expectTrial(reference).toHold({ runs: 20 })

@@ -1,11 +1,13 @@
 // Puts a platform on trial in a test, of jest, vitest or any other: `await expectTrial(mine).toHold()`.
 
 import { inTurns } from '../cli/in-turns.ts'
-import { boundedSim } from '../cli/subject.ts'
+import { guardedSim } from '../cli/subject.ts'
 import { hunt } from '../harness/hunt.ts'
 import type { HuntTally } from '../harness/hunt-tally.ts'
 import type { OwnPromises } from '../harness/judge.ts'
 import { runTrialNow, type Tried } from '../harness/trial.ts'
+import { invariants } from '../invariants/index.ts'
+import { suggestion } from '../machine/meant.ts'
 import type { Platform } from '../machine/platform.ts'
 import type { ScheduleOptions } from '../schedule/arbitrary.ts'
 import { addKinds, type OwnKinds } from '../schedule/own-kinds.ts'
@@ -64,7 +66,7 @@ export function expectTrial(platform: Platform): TrialExpectation {
     const at = stackBelow(toHoldOn)
     const time = await timeOfTest()
     addKinds({ faults, actions })
-    const tried = runTrialNow(boundedSim, schedule, platform, own)
+    const tried = runTrialNow(guardedSim, schedule, platform, own)
     if (tried.judgement.verdict !== 'holds') throw await failed(platform, { tried, out }, at, time)
   }
   return { toHold, toHoldOn }
@@ -99,10 +101,11 @@ async function huntInTime(platform: Platform, options: ToHoldOptions, at: string
   const time = await timeOfTest()
   const { limitMs, passedMs } = time
   const { runs = Infinity, seed = 1, out, faults, actions, ...drawn } = options
+  refuseStranger(drawn)
   addKinds({ faults, actions })
   const outcome = await inTurns(
     hunt({
-      ...{ pace: 'quick', ...drawn, world: boundedSim, platform, clock: passedMs, seed, maxRuns: runs },
+      ...{ pace: 'quick', ...drawn, world: guardedSim, platform, clock: passedMs, seed, maxRuns: runs },
       plainFirst: true,
       maxMs: HUNTING * limitMs,
       stop: () => passedMs() > SHRINKING * limitMs,
@@ -119,6 +122,13 @@ async function huntInTime(platform: Platform, options: ToHoldOptions, at: string
       return tally
     }
   }
+}
+
+/** A hunt for a promise that there is not would find nothing, whatever breaks. */
+function refuseStranger({ invariant, invariants: own = [] }: ToHoldOptions): void {
+  const known = [...invariants, ...own].map(({ id }) => id)
+  if (invariant === undefined || known.includes(invariant)) return
+  throw new RangeError(`there is no invariant "${invariant}"${suggestion(invariant, known)}`)
 }
 
 async function failed(platform: Platform, broken: Broken, at: string, time: TimeOfTest): Promise<TrialFailed> {

@@ -34,7 +34,9 @@ export async function reportOf(platform: Platform, { tried, origin, out }: Broke
   }
   const result = resultOf(tried, about)
   const written =
-    withinMs > 0 ? await Promise.race([filesOf(result, about), pause(withinMs, undefined, { ref: false })]) : undefined
+    withinMs > 0
+      ? await Promise.race([filesOf(result, about).catch(notWritten), pause(withinMs, undefined, { ref: false })])
+      : undefined
   const { verdict } = tried.judgement
   const { steps, topology } = tried.schedule
   return [
@@ -44,6 +46,10 @@ export async function reportOf(platform: Platform, { tried, origin, out }: Broke
     ...(written ?? ['The time of the test was up before its report was written.']),
   ].join('\n')
 }
+
+const notWritten = (error: unknown): readonly string[] => [
+  `not written: ${error instanceof Error ? error.message : String(error)}`,
+]
 
 /** Loaded here, since a test that passes needs none of it. */
 async function filesOf(result: RunResult, about: About): Promise<readonly string[]> {
