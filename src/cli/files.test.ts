@@ -4,7 +4,7 @@
 import { mkdtempSync, rmSync, symlinkSync, truncateSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, test } from '@jest/globals'
+import { afterAll, beforeAll, describe, expect, jest, test } from '@jest/globals'
 import fc from 'fast-check'
 import { formatHistory, formatLine } from '../history/codec.ts'
 import { QUICK_FLEET, QUICK_UPDATES } from '../machine/tuning.ts'
@@ -133,9 +133,11 @@ describe('what a power cut or an editor has left', () => {
     expect(startsAs(put('wide.jsonl', Buffer.from(`\uFEFF${history}`, 'utf16le')), 'history')).toBe(true)
   })
 
-  test('a field that is there twice is refused, since the first would be dropped', async () => {
+  test('a field that is there twice is named, since the first is dropped', async () => {
     const text = formatSchedule(schedule).replace(/\n}\n$/, ',\n"steps": []\n}\n')
-    await expect(readSchedule(put('twice.json', text))).rejects.toThrow(/line \d+: "steps" is there twice/)
+    using said = jest.spyOn(process.stderr, 'write').mockReturnValue(true)
+    await readSchedule(put('twice.json', text))
+    expect(said.mock.calls.join('')).toMatch(/twice\.json: line \d+: "steps" is there twice/)
   })
 
   test('a path that cannot be reached is refused in a line', async () => {

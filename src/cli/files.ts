@@ -5,7 +5,9 @@ import { closeSync, openSync, readSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { type History, type HistoryHeader, HistoryInvalid, readLines } from '../history/codec.ts'
 import { parseResult, ResultInvalid } from '../reporting/result-codec.ts'
+import { printableLine } from '../reporting/printable.ts'
 import type { RunResult } from '../reporting/result.ts'
+import { fieldTwice } from '../runtime/json.ts'
 import { parseSchedule, parseStoredSchedule, ScheduleInvalid } from '../schedule/codec.ts'
 import type { Schedule } from '../schedule/schedule.ts'
 import { UsageError } from './exit.ts'
@@ -14,6 +16,7 @@ import { linesOf, readText, statOf } from './read-text.ts'
 import { reasonOf, replaceFile } from './replace-file.ts'
 import { scheduleAt } from './scenarios.ts'
 import { withFiles } from './schedule-files.ts'
+import { paint, warn } from './terminal.ts'
 import { isYaml, jsonOf } from './yaml.ts'
 
 /** A schedule with the texts of the files that it names. */
@@ -24,7 +27,13 @@ export async function readSchedule(file: string): Promise<Schedule> {
 
 /** A schedule of which only the cluster is wanted: the files that its steps name need not be there. */
 export const readSetting = (file: string): Promise<Schedule> =>
-  readAs(scheduleAt(file), (text) => parseSchedule(isYaml(file) ? jsonOf(text) : text))
+  readAs(scheduleAt(file), (text) => {
+    if (isYaml(file)) return parseSchedule(jsonOf(text))
+    const schedule = parseSchedule(text)
+    const twice = fieldTwice(text)
+    if (twice !== undefined) warn(`${paint.yellow('left out')} ${printableLine(`${file}: ${twice}`)}`)
+    return schedule
+  })
 
 /** A history with the schedule in its header read too, in as little memory as possible. */
 export const readHistory = (file: string): Promise<WithSchedule> => historyOf(file, { derivedIds: true })
@@ -80,14 +89,20 @@ export function startsAs(file: string, kind: string): boolean {
 
 /** The schedules in a run's directory: the one that was run, and the one that a hunt had drawn. */
 export const SCHEDULES: readonly string[] = ['schedule.json', 'drawn.json']
-export const REPORTS: readonly string[] = ['report.html', 'report.md', 'junit.xml', 'summary.txt']
-const OF_A_RUN = new Set([...SCHEDULES, 'history.jsonl', 'result.json', ...REPORTS])
+export const REPORTS: readonly string[] = ['report.html', 'report.md', 'junit.xml', 'summary.txt', 'services.log']
+/** All that a run of any kind may write. */
+export const OF_A_RUN: ReadonlySet<string> = new Set([...SCHEDULES, 'history.jsonl', 'result.json', ...REPORTS])
 
 /** The directory of the run that this is one of the files of; any other path as it is. */
 export function runAt(path: string): string {
-  const isInRun = OF_A_RUN.has(basename(path)) && startsAs(join(dirname(path), 'history.jsonl'), 'history')
+  const isInRun = OF_A_RUN.has(basename(path)) && holdsRun(dirname(path))
   return isInRun && statOf(path)?.isFile() === true ? dirname(path) : path
 }
+
+/** Whether a folder has a run's history or its result. */
+export const holdsRun = (folder: string): boolean =>
+  startsAs(join(folder, 'history.jsonl'), 'history') ||
+  ['result', 'container-result'].some((kind) => startsAs(join(folder, 'result.json'), kind))
 
 /** A run's directory, and each of its files, stands for the file of this name in it. */
 export function inRun(path: string, name: string): string {

@@ -259,6 +259,11 @@ process.stdout.on('error', (error) => {
   outputLost = true
   warn(`${paint.red('seatrial:')} not all of the output could be written: ${error.message}`)
 })
+// Node would end with 1, which says that a promise was broken
+process.on('uncaughtException', (error) => {
+  warn(`${paint.red('seatrial:')} ${explain(error).text}`)
+  process.exit(EXIT['harness-fault'])
+})
 // a verdict that was never written, or never reached, must not pass for one that holds
 let verdict: ExitCode | undefined
 process.on('exit', (code) => {

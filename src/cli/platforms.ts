@@ -37,11 +37,12 @@ export async function loadPlatform(path: string | undefined): Promise<LoadedPlat
       `${path}: its default export is no platform, expected an object with name, proveBoot and lockDaemon`,
     )
   }
-  const [isAsync] = Object.entries(loaded.default).find(([, value]) => types.isAsyncFunction(value)) ?? []
+  const platform = loaded.default
+  const isAsync = Object.keys(reference).find((part) => types.isAsyncFunction(Reflect.get(platform, part)))
   if (isAsync !== undefined) {
     throw new UsageError(`${path}: ${isAsync} is async, expected a generator without it: a program waits by yield*`)
   }
-  return { platform: loaded.default, module }
+  return { platform, module }
 }
 
 /** Where a module awaits what never comes, Node would end this process without a word of it. */

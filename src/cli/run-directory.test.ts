@@ -8,6 +8,7 @@ import { formats } from '../reporting/formats/index.ts'
 import { parseResult } from '../reporting/result-codec.ts'
 import { passingSample } from '../reporting/sample-result.ts'
 import { parseSchedule } from '../schedule/codec.ts'
+import { ContainerDirectory } from './containers/directory.ts'
 import { UsageError } from './exit.ts'
 import { headerOf, openDirectory } from './run-directory.ts'
 
@@ -60,6 +61,15 @@ describe('the directory of a run', () => {
     for (const event of result.events.slice(0, 2)) directory.add(event)
     expect(readFileSync(at('history.jsonl'), 'utf8').trimEnd().split('\n')).toHaveLength(3)
     expect(existsSync(at('result.json'))).toBe(false)
+  })
+
+  test('has nothing of an earlier run of another kind either', async () => {
+    {
+      using directory = open()
+      await directory.write(result)
+    }
+    using _next = new ContainerDirectory(folder)
+    expect(readdirSync(folder)).toEqual(['.seatrial'])
   })
 
   test('is known as a run’s where an earlier version wrote it', () => {

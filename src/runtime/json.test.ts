@@ -38,5 +38,5 @@ test('takes no more lists in each other than anybody needs, and does not count w
 test('a field is there twice only in one and the same object', () => {
   fc.assert(fc.property(fc.jsonValue(), (value) => expect(fieldTwice(JSON.stringify(value, null, 1))).toBeUndefined()))
   expect(fieldTwice('{"a": "a", "b": {"a": "}\\"a\\":"}, "c": [{"b": 1}]}')).toBeUndefined()
-  expect(fieldTwice('{"a": {"b": 1},\n"a" : 2}')).toBe('line 2: "a" is there twice, expected it once')
+  expect(fieldTwice('{"a": {"b": 1},\n"a" : 2}')).toBe('line 2: "a" is there twice, and only this one counts')
 })

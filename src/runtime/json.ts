@@ -80,7 +80,8 @@ export function fieldTwice(text: string): string | undefined {
     if (part === '{') objects.push(new Set())
     else if (part === '}') objects.pop()
     else if (name !== undefined && colon !== undefined) {
-      if (objects.at(-1)?.has(name)) return `line ${lineAt(text, index)}: ${name} is there twice, expected it once`
+      if (objects.at(-1)?.has(name))
+        return `line ${lineAt(text, index)}: ${name} is there twice, and only this one counts`
       objects.at(-1)?.add(name)
     }
   }

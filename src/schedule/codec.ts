@@ -4,7 +4,7 @@
 import type { z } from 'zod'
 import { membersOf, type Topology } from '../machine/topology.ts'
 import { refusedByEtcd } from '../machine/tuning.ts'
-import { fieldTwice, JsonInvalid, parseJson } from '../runtime/json.ts'
+import { JsonInvalid, parseJson } from '../runtime/json.ts'
 import { clusterFileSchema, scheduleOf } from './cluster-file.ts'
 import { MOST_STEPS, type Schedule, scheduleSchema, type Step, stepProblems, stepSchema } from './schedule.ts'
 import { MOST_MACHINES } from './setting-schema.ts'
@@ -21,8 +21,6 @@ export class ScheduleInvalid extends Error {
  */
 export function parseSchedule(text: string): Schedule {
   const schedule = parseStoredSchedule(text)
-  const twice = fieldTwice(text)
-  if (twice !== undefined) throw new ScheduleInvalid(twice)
   const why = membersOf(schedule.topology).length > 0 ? refusedByEtcd(schedule.tuning) : undefined
   if (why !== undefined) throw new ScheduleInvalid(`tuning.electionMs: ${why}`)
   return schedule

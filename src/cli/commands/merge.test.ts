@@ -87,6 +87,14 @@ test('one that comes to nothing does not leave the verdict of the last one', asy
   expect(existsSync(at('merged', 'result.json'))).toBe(false)
 })
 
+test('what it is to join is not taken away with the folder that it writes to', async () => {
+  await shard(1, find('a'), find('b'))
+  const out = at('shards', '1')
+  for (const given of ['result.json', join('finds', '2-x')]) {
+    await expect(mergeCommand([join(out, given)], { out })).rejects.toThrow('is one of the hunts')
+  }
+})
+
 test('a result stands for its hunt, with all finds', async () => {
   await shard(1, find('a'), find('b'))
   await merge(join('shards', '1', 'result.json'))

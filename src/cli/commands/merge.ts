@@ -1,14 +1,14 @@
 // `seatrial merge RUN…`: joins the results of hunts, such as the shards of one, into one result with one report.
 
 import { existsSync, readdirSync, realpathSync } from 'node:fs'
-import { join } from 'node:path'
+import { join, relative, sep } from 'node:path'
 import type { Command } from 'commander'
 import { causeOf } from '../../invariants/fingerprint.ts'
 import { type Hunted, joinHunts, runOf } from '../../reporting/hunted.ts'
 import type { RunResult } from '../../reporting/result.ts'
 import { HuntsOverlap } from '../../reporting/shares.ts'
 import { EXIT, exitOf, type ExitCode, UsageError } from '../exit.ts'
-import { readResult, runAt } from '../files.ts'
+import { OF_A_RUN, readResult, runAt } from '../files.ts'
 import { writeHunt } from '../hunt-directory.ts'
 import { printJoined } from '../hunting/print.ts'
 import { statOf } from '../read-text.ts'
@@ -27,7 +27,7 @@ export const mergeOptions = (command: Command): Command =>
 
 export async function mergeCommand(given: readonly string[], { out, json = false }: MergeOptions): Promise<ExitCode> {
   const directories = [...new Set(given.map(runAt).flatMap(huntsIn))]
-  if (out !== undefined && existsSync(out) && directories.some((path) => isSame(path, out))) {
+  if (out !== undefined && existsSync(out) && directories.some((path) => isTakenAway(path, out))) {
     throw new UsageError(`--out ${out}: is one of the hunts, expected another directory`)
   }
   const about = { startedAt: new Date(), world: 'sim', called: 'merged' } as const
@@ -107,4 +107,9 @@ function known(run: RunResult): RunResult {
   return cause ? { ...run, origin: { ...origin, ...cause } } : run
 }
 
-const isSame = (one: string, other: string): boolean => existsSync(one) && realpathSync(one) === realpathSync(other)
+/** Whether a run that makes the folder its own would remove this: the folder itself, a file in it, or one of its finds. */
+function isTakenAway(path: string, folder: string): boolean {
+  if (!existsSync(path)) return false
+  const [first = '', ...below] = relative(realpathSync(folder), realpathSync(path)).split(sep)
+  return first === '' || first === 'finds' || (below.length === 0 && OF_A_RUN.has(first))
+}

@@ -17,7 +17,7 @@ export function printHunt(
   outcome: HuntOutcome,
   result: RunResult,
   ended: HuntEnd,
-  { quiet }: HuntJob,
+  { quiet, invariant: sought = 'a promise' }: HuntJob,
   own: OwnPromises,
 ): void {
   const { tally } = outcome
@@ -26,7 +26,7 @@ export function printHunt(
       // every schedule has broken a promise, though not the one that was looked for
       if (result.judgement.verdict === 'violated') print(render(result, 'terminal').trimEnd())
       printHeld(tally, ended === 'interrupted' ? ', until it was interrupted' : '', own)
-      if (tally.covered) print(`${paint.dim('whole')}    ${coverage(tally.covered)}`)
+      if (tally.covered) print(`${paint.dim('whole')}    ${coverage(tally.covered, sought)}`)
       break
     case 'found': {
       const { run = 0, invariant = '', shrunk = { fromSteps: 0, runs: 0, ms: 0 } } = result.origin ?? {}
@@ -62,8 +62,8 @@ export function printJoined(result: RunResult, hunts: number): void {
   print(`${paint.dim('hunted')}   ${describe(tally)}`)
 }
 
-const coverage = ({ steps, situations }: Covered): string =>
-  `no schedule of up to ${count(steps, 'step')} breaks a promise, in ${count(situations, 'situation')} of the cluster`
+const coverage = ({ steps, situations }: Covered, sought: string): string =>
+  `no schedule of up to ${count(steps, 'step')} breaks ${sought}, in ${count(situations, 'situation')} of the cluster`
 
 const whyQuiet = (quiet: HuntJob['quiet']): string =>
   typeof quiet === 'object'
