@@ -51,6 +51,7 @@ import waitsForOldSession from './waits-for-old-session.ts'
 import unreadIsEmpty from './unread-is-empty.ts'
 import watchFromNow from './watch-from-now.ts'
 import { type SeededBug, usually } from './seeded-bug.ts'
+import { garbledOnceUp } from './written.ts'
 
 const ofFleet = usually({ pace: 'quick', updates: 'never', fleet: 'always', withinRuns: 1_000, inDocker: false })
 
@@ -310,7 +311,7 @@ export const seededFleet: readonly SeededBug[] = [
     seenIn: 'coreos/fleet #1169: what could not be read was passed over, and unloaded',
     withinRuns: 4_000,
     atMostSteps: 3,
-    inDocker: true,
+    inDocker: garbledOnceUp,
   }),
   ofFleet({
     platform: submittedOver,

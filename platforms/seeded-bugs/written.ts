@@ -1,6 +1,7 @@
 // Schedules for containers, written by hand where those that a hunt makes small hang on who is faster.
 
 import { QUICK, QUICK_UPDATES } from '../../src/machine/tuning.ts'
+import { fleetTimes } from '../../src/schedule/fleet-arbitrary.ts'
 import type { Schedule } from '../../src/schedule/schedule.ts'
 
 /** A boot takes three seconds to be good: whatever is done before that is done before that. */
@@ -33,5 +34,26 @@ export const rebootOnceGood: Schedule = {
   steps: [
     { when: { at: 0 }, do: 'publish', version: '1.1.0', channel: 'alpha' },
     { when: { on: 'boot.good', machine: 'm0', plusMs: 0 }, do: 'ask-reboot', machine: 'm0' },
+  ],
+}
+
+/** A unit's target state is garbled once it runs: in containers that may take longer than any round time. */
+export const garbledOnceUp: Schedule = {
+  seatrial: 'schedule',
+  version: 1,
+  seed: 0,
+  topology: {
+    machines: [{ id: 'm0', roles: ['etcd', 'worker'], group: '', strategy: 'etcd-lock', fleet: { metadata: {} } }],
+  },
+  tuning: fleetTimes(QUICK),
+  steps: [
+    {
+      when: { at: 0 },
+      do: 'start-unit',
+      machine: 'm0',
+      unit: 'a.service',
+      file: '[Service]\nExecStart=/usr/bin/app\n',
+    },
+    { when: { on: 'unit.up', plusMs: 500 }, do: 'garble-state', unit: 'a.service', state: 'bogus' },
   ],
 }
