@@ -21,7 +21,7 @@ export function printPlan({ topology }: Setting, plans: readonly Plan[]): void {
   print()
   const untilMs = Math.max(...plans.map((plan) => plan.spanMs))
   for (const plan of plans) {
-    for (const group of plan.groups) print(`${titleOf(plan, group, plans)}  ${pictureOf(group)}`)
+    for (const group of plan.groups) print(`${titleOf(plan, group, plans)}  ${pictureOf(group, untilMs / plan.spanMs)}`)
   }
   print(paint.dim(`${''.padEnd(TITLE)}  how many have it, from the publication until ${after(untilMs)} later`))
   for (const plan of plans) printLosses(plan, plans)
@@ -48,13 +48,17 @@ const nameOf = (group: string): string => (group === '' ? 'default' : group)
 const rowOf = (plan: Plan, { group, machines, half, all, wait, left, hasWindows }: GroupFigures): readonly string[] => [
   `${nameOf(group)} (${machines})`,
   atOnce(plan),
-  times(half),
-  times(all),
-  wait.most === 0 ? 'none' : times(wait),
+  times(half, plan),
+  times(all, plan),
+  wait.most === 0 ? 'none' : times(wait, plan),
   hasWindows ? `${left.median}, ${left.most}` : '',
 ]
 
-const times = ({ median, most }: Spread): string => `${after(median)}, ${after(most)}`
+const times = ({ median, most }: Spread, plan: Plan): string => `${afterIn(plan, median)}, ${afterIn(plan, most)}`
+
+/** What did not happen in a rollout that was given up may yet. */
+const afterIn = ({ cutMs }: Plan, ms: number): string =>
+  ms === Infinity && cutMs !== undefined ? `over ${after(cutMs)}` : after(ms)
 
 const DAY_MS = 24 * 3_600_000
 
@@ -83,16 +87,20 @@ const titleOf = (plan: Plan, { group }: GroupFigures, plans: readonly Plan[]): s
 const TITLE = 12
 const LEVELS = ' ▁▂▃▄▅▆▇█'
 
-/** How many have it as time goes on. */
-const pictureOf = ({ curve }: GroupFigures): string =>
-  curve.map((share) => LEVELS[Math.round(share * (LEVELS.length - 1))]).join('')
+/** How many have it as time goes on. @param longer so many times as long as the curve is the time of the picture */
+const pictureOf = ({ curve }: GroupFigures, longer: number): string =>
+  curve
+    .map((_, step) => curve[Math.floor((step + 1) * longer) - 1] ?? curve.at(-1) ?? 0)
+    .map((share) => LEVELS[Math.round(share * (LEVELS.length - 1))])
+    .join('')
 
 function printFreezes(plan: Plan, plans: readonly Plan[]): void {
   if (plan.freezes.length > 0) print()
   const when = plans.length > 1 ? `With ${atOnce(plan)} at once, published` : 'Published'
   for (const { dates, allMs } of plan.freezes) {
+    const never = plan.cutMs === undefined ? 'never' : 'later than was simulated'
     print(
-      `${when} as the blackout of ${dates} begins: all have it ${allMs === Infinity ? 'never' : `${after(allMs)} later`}`,
+      `${when} as the blackout of ${dates} begins: all have it ${allMs === Infinity ? never : `${after(allMs)} later`}`,
     )
   }
 }

@@ -11,6 +11,10 @@ export interface Rollout {
   readonly arrivals: readonly Arrival[]
   /** The promises that it broke: the policy is not safe. */
   readonly broken: readonly string[]
+  /** Those that wait for something that is gone. */
+  readonly stuck: readonly MachineId[]
+  /** It was given up so long after the publication, while more time might have brought more; undefined: it came to its end. */
+  readonly cutMs: number | undefined
 }
 
 export interface Arrival {
@@ -26,9 +30,11 @@ export interface Arrival {
   readonly missedWindow: boolean
 }
 
+export const publishedAt = (events: readonly Event[]): number =>
+  (events.find((event) => event.kind === 'phase' && event.phase === 'storm')?.at ?? 0) + PUBLISHED_AT_MS
+
 export function arrivalsIn({ topology, startsAt }: Schedule, events: readonly Event[]): readonly Arrival[] {
-  const storm = events.find((event) => event.kind === 'phase' && event.phase === 'storm')
-  const published = (storm?.at ?? 0) + PUBLISHED_AT_MS
+  const published = publishedAt(events)
   const seen = new Map(topology.machines.map(({ id }) => [id, new Way()]))
   for (const event of events) if (event.at >= published) wayOf(event, seen)?.see(event)
   return topology.machines

@@ -59,6 +59,16 @@ test('a machine that never comes back holds up its group, until its slot is free
   expect(planned(pool(), 2).losses).toMatchObject([{ stuck: 0 }])
 })
 
+test('a rollout has time for machines that soak, and says where it was given up', () => {
+  const hour = 3_600_000
+  const soaking = planned(pool({ soakMs: 20 * hour }))
+  expect([Math.floor(appOf(soaking).all.median / (20 * hour)), soaking.cutMs]).toEqual([2, undefined])
+  const weekly = planned(pool({ window: { start: 'Sat 04:00', length: '20s' } }), 2)
+  expect(appOf(weekly).all.most).toBe(Infinity)
+  expect(weekly.cutMs).toBeGreaterThan(8 * 24 * hour)
+  expect(weekly.losses).toMatchObject([{ stuck: 0 }])
+})
+
 test('a policy that breaks a promise is told', () => {
   const members = cluster({ both: 3 }).machines.map((machine) => ({ ...machine, channel: 'stable' }))
   const longBoots = { ...REALISTIC_UPDATES, bootMs: 30 * 60_000 }

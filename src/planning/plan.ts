@@ -7,7 +7,7 @@ import { reference } from '../machine/reference.ts'
 import type { Setting } from '../machine/setting.ts'
 import { groupsOf, type Topology } from '../machine/topology.ts'
 import type { InstantWorld } from '../worlds/world.ts'
-import { type Arrival, arrivalsIn, type Rollout } from './arrivals.ts'
+import { type Arrival, arrivalsIn, publishedAt, type Rollout } from './arrivals.ts'
 import { type GroupFigures, figuresOf, spanOf } from './figures.ts'
 import { lastDayOf, rolloutOf, type RolloutOptions } from './rollout.ts'
 
@@ -17,6 +17,8 @@ export interface Plan {
   readonly rollouts: number
   /** When the last machine of all had the release, and so how long the curves are. */
   readonly spanMs: number
+  /** Some rollouts were given up, the shortest after so long: what did not happen in them may take longer. Absent: none was. */
+  readonly cutMs?: number
   readonly groups: readonly GroupFigures[]
   /** In how many rollouts each promise broke. */
   readonly broken: Readonly<Record<string, number>>
@@ -53,7 +55,14 @@ export interface Asked extends RolloutOptions {
 /** How one goes. Each is the same wherever it is simulated. */
 export function simulated(world: InstantWorld, setting: Setting, { number, ...options }: Asked): Rollout {
   const { schedule, recording, judgement } = runTrialNow(world, rolloutOf(setting, number, options), reference)
-  return { arrivals: arrivalsIn(schedule, recording.events), broken: violatedBy(judgement) }
+  const { verdict, waits = [] } = judgement
+  const isCut = verdict === 'undecided' || verdict === 'harness-fault' || waits.some(({ forGood }) => !forGood)
+  return {
+    arrivals: arrivalsIn(schedule, recording.events),
+    broken: violatedBy(judgement),
+    stuck: waits.flatMap(({ machines, forGood }) => (forGood ? machines : [])),
+    cutMs: isCut ? recording.endedAt - publishedAt(recording.events) : undefined,
+  }
 }
 
 /** Yields rollouts, none of which needs another, and is resumed with how they went, in the same order. */
@@ -77,7 +86,7 @@ export function* plan(
     ...blackouts.map((blackout) => ({ number: 0, max, blackout })),
   ]
   const arrivedIn = (index: number): readonly Arrival[] => others[index]?.arrivals ?? []
-  const losses = gone.map(({ group, lost }, index) => lossOf(topology, arrivedIn(index), group, lost))
+  const losses = gone.map(({ group, lost }, index) => lossOf(topology, others[index], group, lost, max))
   const reached = new Set(first.flatMap(({ machine, afterMs }) => (afterMs === undefined ? [] : [machine])))
   const freezes = blackouts.map((dates, index) => {
     const times = arrivedIn(gone.length + index).flatMap(({ machine, afterMs = Infinity }) =>
@@ -91,7 +100,9 @@ export function* plan(
     broken[id] = (broken[id] ?? 0) + 1
   }
   const spanMs = spanOf(arrivals)
-  return { max, rollouts, spanMs, groups: figuresOf(arrivals, spanMs), broken, losses, freezes }
+  const cuts = [...ordinary, ...others.slice(gone.length)].flatMap(({ cutMs }) => cutMs ?? [])
+  const cut = cuts.length > 0 && { cutMs: Math.min(...cuts) }
+  return { max, rollouts, spanMs, ...cut, groups: figuresOf(arrivals, spanMs), broken, losses, freezes }
 }
 
 const firstOf = (group: string, arrivals: readonly Arrival[]): MachineId | undefined =>
@@ -99,10 +110,18 @@ const firstOf = (group: string, arrivals: readonly Arrival[]): MachineId | undef
     .filter((arrival) => arrival.group === group && arrival.rebootsMs !== undefined)
     .toSorted((one, other) => (one.rebootsMs ?? 0) - (other.rebootsMs ?? 0))[0]?.machine
 
-function lossOf({ machines }: Topology, all: readonly Arrival[], group: string, machine: MachineId): Loss {
-  const arrivals = all.filter((arrival) => arrival.machine !== machine)
+function lossOf(
+  { machines }: Topology,
+  rollout: Rollout | undefined,
+  group: string,
+  machine: MachineId,
+  max = 1,
+): Loss {
+  const arrivals = (rollout?.arrivals ?? []).filter((arrival) => arrival.machine !== machine)
   const others = arrivals.filter((arrival) => arrival.group === group)
-  const stuck = others.filter(({ afterMs }) => afterMs === undefined).length
+  // where there is a second slot, one that has not come yet may only wait for its window
+  const isStuck = (other: MachineId): boolean => max <= 1 || rollout?.stuck.includes(other) === true
+  const stuck = others.filter((other) => other.afterMs === undefined && isStuck(other.machine)).length
   const later = new Set(machines.flatMap(({ id, after = [] }) => (after.includes(machine) ? [id] : [])))
   const waiting = arrivals.filter((arrival) => later.has(arrival.machine) && arrival.afterMs === undefined).length
   const remedy = `locksmithctl unlock ${machine}${group === '' ? '' : ` --group ${group}`}`

@@ -19,11 +19,12 @@ const WEEK_MS = 7 * DAY_MS
 /** By then machines that were started together ask for updates each at a time of its own. */
 export const PUBLISHED_AT_MS = DAY_MS / 2
 
-/** What takes longer will not happen: by then each window was open a few times, or a weekly one once. */
+/** A rollout is given up then: each machine has had its turn, and each window was open a few times, or a weekly one once. */
 function longestMs({ machines }: Topology): number {
   const windows = machines.flatMap(({ window }) => (window ? timesOf(window) : []))
-  if (windows.length === 0) return DAY_MS
-  return (windows.every(({ days }) => days.length === 0) ? 4 : 8) * DAY_MS
+  const turnsMs = machines.reduce((sum, { soakMs = 0, bootMs = 0 }) => sum + soakMs + bootMs, 0)
+  if (windows.length === 0) return DAY_MS + turnsMs
+  return turnsMs + (windows.every(({ days }) => days.length === 0) ? 4 : 8) * DAY_MS
 }
 
 /** Machines that wait for days look after their slot of the lock so often: nothing comes of it here, and it took most of the time. */
