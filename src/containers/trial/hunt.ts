@@ -4,7 +4,7 @@ import fc from 'fast-check'
 import type { ContainerFault } from '../contract.ts'
 import { goalsOf, type WorkloadGoal } from '../workload/judge.ts'
 import { DRAWN, faultScheduleArbitrary } from './arbitrary.ts'
-import { brokenIn, runTrial, type Trial, type TrialOptions } from './conductor.ts'
+import { brokenIn, faultsIn, runTrial, type Trial, type TrialOptions } from './conductor.ts'
 import type { FaultSchedule } from './schedule.ts'
 import { bugOf, makeSmaller, type Smaller } from './smaller.ts'
 
@@ -47,7 +47,8 @@ export interface ContainerHunt {
   readonly faults: Readonly<Record<string, number>>
   /** Why kinds of faults were given up. */
   readonly refused: Readonly<Record<string, string>>
-  /** In so many runs with faults nobody looked at what was left in the end. */
+  /** Of the runs in which a fault was in force, so many came to their last check, and so many did not. */
+  readonly checked: number
   readonly unchecked: number
   /** What at least one of its runs should do. */
   readonly goals: readonly WorkloadGoal[]
@@ -66,21 +67,21 @@ export async function huntContainers(options: HuntOptions): Promise<ContainerHun
     ...{ seed: options.seed, lastsMs: options.lastsMs },
   }
   let runs = 0
-  let unchecked = 0
+  const ends = { checked: 0, unchecked: 0 }
   let goals: readonly WorkloadGoal[] = []
   let last: Trial | undefined
   const play = async (schedule: FaultSchedule, smaller?: true): Promise<Trial | undefined> => {
     const trial = await unlessGivenUp(runTrial(schedule, options), signal)
     if (trial === undefined) return undefined
     runs++
-    if (schedule.steps.length > 0 && trial.judgement.unchecked !== undefined) unchecked++
+    if (faultsIn(trial) > 0) ends[trial.judgement.unchecked === undefined ? 'checked' : 'unchecked']++
     tally(trial, faults, refused)
     goals = goalsOf([{ goals }, trial.judgement])
     onRun?.({ run: runs, trial, ...(smaller && { smaller }) })
     return trial
   }
   const ended = (how: ContainerHunt['ended'], found?: Found): ContainerHunt => ({
-    ...{ runs, ms: clock.now() - began, ended: how, faults, refused, unchecked, goals },
+    ...{ runs, ms: clock.now() - began, ended: how, faults, refused, ...ends, goals },
     ...(found && { found }),
     ...(last && { last }),
   })
@@ -100,7 +101,11 @@ export async function huntContainers(options: HuntOptions): Promise<ContainerHun
         bug: bugOf(broken),
         known: run === 1 ? [] : [calm],
         // whatever fails now, the find is not lost over it
-        play: (candidate) => play(candidate, true).catch((error: unknown) => void options.onFailure?.(error)),
+        play: (candidate) =>
+          play(candidate, true).catch((error: unknown) => {
+            options.onFailure?.(error)
+            return undefined
+          }),
         onBest: (best) => onFind?.(best.trial),
         stop: () => signal.aborted || clock.now() >= until,
         settle: () => clock.now() >= foundAt + (until - foundAt) * SEARCHED,

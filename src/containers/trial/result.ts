@@ -31,7 +31,9 @@ export interface ContainerResult extends TriedServices {
 
 /** What is told of the hunt around the run. */
 export interface HuntedContainers
-  extends Pick<ContainerHunt, 'runs' | 'ended' | 'faults' | 'refused'>, Partial<Pick<ContainerHunt, 'unchecked'>> {
+  extends
+    Pick<ContainerHunt, 'runs' | 'ended' | 'faults' | 'refused'>,
+    Partial<Pick<ContainerHunt, 'checked' | 'unchecked'>> {
   readonly seed: number
   readonly goals: readonly WorkloadGoal[]
   readonly found?: {
@@ -48,7 +50,7 @@ export interface HuntedContainers
 export type Verdict = 'holds' | 'violated' | 'undecided' | 'harness-fault'
 
 /** @param hunt around the run; absent: it stands alone */
-export function verdictOf(trial: Trial, hunt?: Pick<HuntedContainers, 'runs' | 'faults' | 'unchecked'>): Verdict {
+export function verdictOf(trial: Trial, hunt?: Pick<HuntedContainers, 'faults' | 'checked'>): Verdict {
   const { unready, promises } = trial.judgement
   if (unready !== undefined) return 'harness-fault'
   if (promises.some(({ verdict }) => verdict === 'violated')) return 'violated'
@@ -61,8 +63,7 @@ export function whyUndecided(trial: Trial, hunt?: Parameters<typeof verdictOf>[1
   if (!promises.some(({ verdict }) => verdict === 'held')) return 'no command of the workload came to its end'
   if (!hunt) return trial.schedule.steps.length > 0 && faultsIn(trial) === 0 ? 'each fault was refused' : unchecked
   if (Object.keys(hunt.faults).length === 0) return 'the hunt ended before any fault was in force'
-  // its first run has no faults
-  return (hunt.unchecked ?? 0) >= hunt.runs - 1 ? 'no run with faults came to its last check' : undefined
+  return hunt.checked === 0 ? 'no run with faults came to its last check' : undefined
 }
 
 /** Writes a result as JSON, a line for each event. */

@@ -71,9 +71,9 @@ test('nothing is said to hold through faults that were refused, or without the l
 
 test('nor of a hunt that has come to no fault, or with none of them to the last check', async () => {
   const { trial } = await resultOf([])
-  expect(verdictOf(trial, { runs: 1, faults: {}, unchecked: 0 })).toBe('undecided')
-  expect(verdictOf(trial, { runs: 3, faults: { cut: 2 }, unchecked: 2 })).toBe('undecided')
-  expect(verdictOf(trial, { runs: 3, faults: { cut: 2 }, unchecked: 1 })).toBe('holds')
+  expect(verdictOf(trial, { faults: {}, checked: 0 })).toBe('undecided')
+  expect(verdictOf(trial, { faults: { cut: 2 }, checked: 0 })).toBe('undecided')
+  expect(verdictOf(trial, { faults: { cut: 2 }, checked: 1 })).toBe('holds')
 })
 
 test('a promise that breaks all the time is told once, and counted', async () => {

@@ -87,7 +87,9 @@ export class Power {
     const { service } = target
     const state = (await look(this.#making.docker, target))?.State
     if (!state) return `${service} is gone: somebody has removed its container`
-    return state.Running ? undefined : `${service} was started, and has ended with exit status ${state.ExitCode}`
+    return state.Running && !state.Restarting
+      ? undefined
+      : `${service} was started, and has ended with exit status ${state.ExitCode}`
   }
 
   /** One that is cut, or that another one is cut from, does nothing before that is so again. */
