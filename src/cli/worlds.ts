@@ -24,5 +24,6 @@ export async function openWorld(
     ...(onAddresses && { onAddresses }),
     ...(module !== undefined && { platformModule: module }),
     onLeft: sweepLater,
+    sweepsAfterwards: true, // the verdict is on the disk before that, which somebody may not wait for
   })
 }

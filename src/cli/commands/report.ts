@@ -1,7 +1,9 @@
 // `seatrial report RUN`: shows a stored run again, in any format; of one that was killed, what it had.
 
 import type { Command } from 'commander'
+import type { History } from '../../history/codec.ts'
 import { formats } from '../../reporting/formats/index.ts'
+import { inOrderOfTime } from '../../worlds/docker/observer/write-times.ts'
 import { EXIT, type ExitCode, UsageError } from '../exit.ts'
 import { readKilled, readResult, writeText } from '../files.ts'
 import { render } from '../show.ts'
@@ -25,12 +27,16 @@ export const reportOptions = (command: Command): Command =>
       `\nFormats:\n${formats.map(({ id, about }) => `  ${id.padEnd(widest)}  ${about}`).join('\n')}`,
     )
 
+/** A run in containers writes events as they arrive, and puts them in order at its end. */
+const inOrder = ({ header, events }: History): History['events'] =>
+  header.world === 'docker' ? inOrderOfTime(events) : events
+
 /** @param run a run's directory, or its `result.json` */
 export async function reportCommand(run: string, { format, out }: ReportOptions): Promise<ExitCode> {
   const ids = formats.map(({ id }) => id)
   if (!ids.includes(format)) throw new UsageError(`there is no format "${format}", expected one of ${ids.join(', ')}`)
   const killed = await readKilled(run)
-  const text = render(killed ? judged(run, killed) : await readResult(run), format)
+  const text = render(killed ? judged(run, { ...killed, events: inOrder(killed) }) : await readResult(run), format)
   if (out === undefined) print(text.trimEnd())
   else await writeText(out, text)
   return EXIT.holds

@@ -53,6 +53,8 @@ export interface DockerWorldOptions {
    * The next run takes it away; absent: the process warns.
    */
   readonly onLeft?: (why: string) => void
+  /** True: a trial ends as soon as it is recorded, and its containers may be there until the world is disposed of. */
+  readonly sweepsAfterwards?: boolean
 }
 
 /**
@@ -66,11 +68,12 @@ export function dockerWorld(options: DockerWorldOptions = {}): World & AsyncDisp
     name: 'docker',
     run(trial, signal) {
       const either = AbortSignal.any([disposed.signal, ...(signal ? [signal] : [])])
-      const recording = runTrial(trial, options, either)
+      const recorded = Promise.withResolvers<Recording>()
+      const recording = runTrial(trial, options, either, recorded.resolve)
       underWay.add(recording)
       const forget = (): void => void underWay.delete(recording)
       recording.then(forget, forget)
-      return recording
+      return options.sweepsAfterwards ? Promise.race([recorded.promise, recording]) : recording
     },
     async [Symbol.asyncDispose]() {
       disposed.abort(new Error('the Docker world was closed'))
@@ -90,6 +93,7 @@ async function runTrial(
   trial: Trial,
   { platformModule, onProgress = () => {}, onAddresses, onLeft = warnOfLeft }: DockerWorldOptions,
   signal: AbortSignal,
+  onRecorded: (recording: Recording) => void,
 ): Promise<Recording> {
   signal.throwIfAborted()
   const engine = await findEngine()
@@ -147,7 +151,9 @@ async function runTrial(
     onAddresses?.(addressesOf(pods, servers))
     onProgress(`${pods.size} machines stand ready after ${Date.now() - epochMs} ms`)
     await using run = new TrialRun({ trial, calls: engine.calls, pods, servers, epochMs })
-    return { ...(await run.conduct(signal)), details }
+    const recording = { ...(await run.conduct(signal)), details }
+    onRecorded(recording)
+    return recording
   } finally {
     await sweepRun(engine, runId, onLeft)
   }

@@ -26,6 +26,9 @@ const unswept = new Set<string>()
 /** Removes what earlier runs left behind. What fails is tried again by the next run. */
 export async function sweepLeftovers(engine: Engine): Promise<void> {
   deadRunsSwept ??= sweep(engine).catch((error: unknown) => {
+    // one that the engine does not give up, or that somebody else is removing, is in nobody's way
+    if (statusOf(error) !== undefined)
+      return process.emitWarning(`an earlier run has left something: ${oneLine(error)}`)
     deadRunsSwept = undefined
     throw error
   })

@@ -20,10 +20,11 @@ async function client(answer: RequestListener, limits: Partial<CallLimits> = {})
   const calls = new EngineCalls(docker, (cause) => Object.assign(new Error('away', { cause }), { why: 'it is away' }))
   const failures: EngineFailure[] = []
   const slow: EngineFailure[] = []
+  const told = Promise.withResolvers<number>()
   const watch = calls.monitor({
     limits: () => ({ slowMs: 60_000, timeoutMs: 60_000, ...limits }),
     onFailure: (failure) => failures.push(failure),
-    onSlow: (failure) => slow.push(failure),
+    onSlow: (failure) => told.resolve(slow.push(failure)),
   })
   const close = (): void => {
     watch[Symbol.dispose]()
@@ -31,7 +32,15 @@ async function client(answer: RequestListener, limits: Partial<CallLimits> = {})
     server.closeAllConnections()
     server.close()
   }
-  return { docker, container: docker.getContainer('c'), calls, failures, slow, [Symbol.dispose]: close }
+  return {
+    docker,
+    container: docker.getContainer('c'),
+    calls,
+    failures,
+    slow,
+    toldSlow: told.promise,
+    [Symbol.dispose]: close,
+  }
 }
 
 test('an answer that is cut short is a failure, and whoever watches hears of it', async () => {
@@ -75,6 +84,13 @@ test('an engine that answers late is told of as slow, and did not fail', async (
     { what: 'the Docker engine was too slow', evidence: 'POST /containers/c/kill took more than 20 ms' },
   ])
   expect(engine.failures).toEqual([])
+})
+
+test('a slow call is told of while it is open: the trial may end before it does', async () => {
+  using engine = await client((_, response) => response.flushHeaders(), { slowMs: 20 })
+  engine.container.kill().catch(() => {})
+  await engine.toldSlow
+  expect([engine.slow.length, engine.failures]).toEqual([1, []])
 })
 
 test('what is still to be answered when all is over is given up, and nobody is told', async () => {

@@ -28,10 +28,10 @@ export interface CallLimits {
 }
 
 export interface CallMonitor {
-  /** For a call that begins now. */
-  readonly limits: () => CallLimits
+  /** For a call that begins now, such as `POST /containers/0123456789ab/kill`. */
+  readonly limits: (call: string) => CallLimits
   readonly onFailure: (failure: EngineFailure) => void
-  /** The engine has answered after all. */
+  /** It may yet answer. */
   readonly onSlow: (failure: EngineFailure) => void
 }
 
@@ -105,15 +105,15 @@ export class EngineCalls implements Disposable {
   #startTimer(request: EngineRequest): () => void {
     const monitor = this.#monitor
     if (!monitor || WAITS.test(request.path)) return () => {}
-    const { slowMs, timeoutMs } = monitor.limits()
+    const { slowMs, timeoutMs } = monitor.limits(describe(request))
     const what = 'the Docker engine was too slow'
     const evidence = (ms: number): string => `${describe(request)} took more than ${ms} ms`
-    const begun = performance.now()
+    // at once: the trial may end before the call does
+    const slow = setTimeout(() => this.#monitor?.onSlow({ what, evidence: evidence(slowMs) }), slowMs)
     const late = setTimeout(() => this.#monitor?.onFailure({ what, evidence: evidence(timeoutMs) }), timeoutMs)
     return () => {
+      clearTimeout(slow)
       clearTimeout(late)
-      const tookMs = performance.now() - begun
-      if (tookMs > slowMs && tookMs <= timeoutMs) this.#monitor?.onSlow({ what, evidence: evidence(slowMs) })
     }
   }
 

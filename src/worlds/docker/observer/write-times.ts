@@ -7,6 +7,10 @@ import type { Event } from '../../../history/event.ts'
 /** The source of what etcd's v2 store did, which counts its revisions for itself. */
 export const V2_SOURCE = 'store-v2'
 
+/** What has arrived, as a history has it. The sort is stable, so events of one source stay in their order. */
+export const inOrderOfTime = (events: readonly Event[]): readonly Event[] =>
+  withWriteTimes(events).toSorted((a, b) => a.at - b.at)
+
 /** The same events in the same order, with the times of writes corrected. */
 export function withWriteTimes(events: readonly Event[]): readonly Event[] {
   const latest = new Map<Event, number>()

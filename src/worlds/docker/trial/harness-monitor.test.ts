@@ -2,7 +2,7 @@ import type Dockerode from 'dockerode'
 import { expect, jest, test } from '@jest/globals'
 import type { Event } from '../../../history/event.ts'
 import { Recorder } from '../../../history/recorder.ts'
-import { QUICK } from '../../../machine/tuning.ts'
+import { QUICK, QUICK_FLEET, type Tuning } from '../../../machine/tuning.ts'
 import type { EngineCalls, CallMonitor } from '../engine/calls.ts'
 import { MachineLog } from '../machines/log.ts'
 import { MachineContainer } from '../machines/container.ts'
@@ -11,7 +11,7 @@ import { HarnessMonitor } from './harness-monitor.ts'
 const event: Event = { id: 'm0.1/1', at: 5, source: 'm0.1', seq: 1, kind: 'boot.good', machine: 'm0', boot: 1 }
 const next: Event = { ...event, id: 'm0.1/2', at: 6, seq: 2 }
 
-function bench() {
+function bench(tuning: Tuning = QUICK) {
   const faults: string[] = []
   const invalidated = Promise.withResolvers<string>()
   const recorder = new Recorder(() => 0)
@@ -21,13 +21,13 @@ function bench() {
     monitor: (given: CallMonitor) => ((watched = given), { [Symbol.dispose]() {} }),
   } as unknown as EngineCalls
   const monitor = new HarnessMonitor({
-    ...{ calls, recorder, tuning: QUICK },
+    ...{ calls, recorder, tuning },
     nics: new Map([['m0', { wait: () => ended.promise } as unknown as Dockerode.Container]]),
     fault: (what, evidence) => faults.push(`${what}: ${evidence}`),
     invalidate: (what) => invalidated.resolve(what),
     slow: () => {},
   })
-  const limits = () => watched?.limits()
+  const limits = (call = 'GET /_ping') => watched?.limits(call)
   return {
     monitor,
     recorder,
@@ -46,6 +46,12 @@ function kept(events: readonly Event[]): MachineContainer {
   head.writeUInt32BE(text.length, 4)
   return new MachineContainer({ logs: async () => Buffer.concat([head, text]) } as unknown as Dockerode.Container)
 }
+
+test('where units run, the engine is slow as soon as it takes the time of a fence or of a session', () => {
+  using seen = bench({ ...QUICK, fleet: QUICK_FLEET })
+  const slowMs = ['unpause', 'pause', 'kill', 'start'].map((call) => seen.limits(`POST /containers/c/${call}`)?.slowMs)
+  expect(slowMs).toEqual([500, 3_000, 3_000, 30_000])
+})
 
 test('a network that ends is no fault of the cluster', async () => {
   using trial = bench()

@@ -48,7 +48,7 @@ export class HarnessMonitor implements Disposable {
     this.#options = options
     const { calls, tuning, recorder, nics, fault, invalidate, slow } = options
     this.#watch = calls.monitor({
-      limits: () => this.#limits,
+      limits: (call) => ({ ...this.#limits, slowMs: Math.min(this.#limits.slowMs, promptMs(call, tuning)) }),
       onFailure: ({ what, evidence }) => fault(what, evidence),
       onSlow: ({ what, evidence }) => slow(what, evidence),
     })
@@ -95,6 +95,16 @@ export class HarnessMonitor implements Disposable {
       await pause(LOOK_AGAIN_MS)
     }
   }
+}
+
+/**
+ * A history says that a machine goes on before the engine lets it, and that it stands still once the engine has answered. Where units
+ * run, a promise counts from then: the time of its fence, and before that of its session.
+ */
+function promptMs(call: string, { fleet }: Tuning): number {
+  if (fleet === undefined) return Infinity
+  if (call.endsWith('/unpause')) return fleet.fenceMs
+  return /\/(?:pause|kill)$/.test(call) ? 1_000 * fleet.ttlSeconds : Infinity
 }
 
 /**

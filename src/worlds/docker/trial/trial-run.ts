@@ -22,7 +22,7 @@ import { MachineLog } from '../machines/log.ts'
 import { MachineContainer } from '../machines/container.ts'
 import { DockerMachine } from '../machines/machine.ts'
 import { Maintenance } from '../maintenance/maintenance.ts'
-import { withWriteTimes } from '../observer/write-times.ts'
+import { inOrderOfTime } from '../observer/write-times.ts'
 import { Observer } from '../observer/observer.ts'
 import {
   CLOCK_FILE,
@@ -158,8 +158,7 @@ export class TrialRun implements AsyncDisposable {
     }
     const endedAt = this.#now()
     this.#closed = true
-    // The sort is stable, so events of one source stay in their order.
-    return { events: withWriteTimes(this.#recorder.events).toSorted((a, b) => a.at - b.at), endedAt }
+    return { events: inOrderOfTime(this.#recorder.events), endedAt }
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
