@@ -4,7 +4,7 @@
 import { existsSync, mkdirSync, readdirSync, rmdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { UsageError } from './exit.ts'
-import { holdsRun, OF_A_RUN } from './files.ts'
+import { filesOfRunIn, OF_A_RUN } from './files.ts'
 import { beside, reasonOf } from './replace-file.ts'
 import { lockFile } from './run-lock.ts'
 
@@ -23,8 +23,7 @@ const LEAST_ROOM = 1_000_000
  * @throws UsageError
  */
 export function claim(folder: string, names: readonly string[]): Disposable {
-  const wasOfRun = isOfRun(folder)
-  const stranger = wasOfRun ? undefined : names.find((name) => existsSync(join(folder, name)))
+  const stranger = isOfRun(folder) ? undefined : names.find((name) => existsSync(join(folder, name)))
   if (stranger !== undefined) {
     throw new UsageError(`${join(folder, stranger)}: is there, and no run wrote it; expected another folder`)
   }
@@ -36,11 +35,10 @@ export function claim(folder: string, names: readonly string[]): Disposable {
   try {
     writing(folder, () => {
       tryRoom(join(folder, beside(names[0] ?? LOCK)))
-      // the last run there may have been of another kind
-      for (const name of new Set([...names, ...(wasOfRun ? OF_A_RUN : [])])) {
+      for (const name of new Set([...names, ...filesOfRunIn(folder)])) {
         for (const each of [name, beside(name)]) rmSync(join(folder, each), { force: true })
       }
-      clearFinds(join(folder, FINDS), [...names, ...OF_A_RUN])
+      clearFinds(join(folder, FINDS), [...OF_A_RUN])
     })
   } catch (error) {
     lock[Symbol.dispose]()
@@ -83,4 +81,4 @@ function tryRoom(path: string): void {
 }
 
 /** Runs of earlier versions have no lock: their history or their result says what it is. */
-const isOfRun = (folder: string): boolean => existsSync(join(folder, LOCK)) || holdsRun(folder)
+const isOfRun = (folder: string): boolean => existsSync(join(folder, LOCK)) || filesOfRunIn(folder).length > 0

@@ -89,20 +89,31 @@ export function startsAs(file: string, kind: string): boolean {
 
 /** The schedules in a run's directory: the one that was run, and the one that a hunt had drawn. */
 export const SCHEDULES: readonly string[] = ['schedule.json', 'drawn.json']
-export const REPORTS: readonly string[] = ['report.html', 'report.md', 'junit.xml', 'summary.txt', 'services.log']
+const OF_A_CLUSTER = [
+  ...SCHEDULES,
+  'history.jsonl',
+  'result.json',
+  'report.html',
+  'report.md',
+  'junit.xml',
+  'summary.txt',
+]
+const OF_SERVICES = ['schedule.json', 'result.json', 'report.html', 'summary.txt', 'services.log']
 /** All that a run of any kind may write. */
-export const OF_A_RUN: ReadonlySet<string> = new Set([...SCHEDULES, 'history.jsonl', 'result.json', ...REPORTS])
+export const OF_A_RUN: ReadonlySet<string> = new Set([...OF_A_CLUSTER, ...OF_SERVICES])
 
 /** The directory of the run that this is one of the files of; any other path as it is. */
 export function runAt(path: string): string {
-  const isInRun = OF_A_RUN.has(basename(path)) && holdsRun(dirname(path))
+  const isInRun = OF_A_RUN.has(basename(path)) && filesOfRunIn(dirname(path)).length > 0
   return isInRun && statOf(path)?.isFile() === true ? dirname(path) : path
 }
 
-/** Whether a folder has a run's history or its result. */
-export const holdsRun = (folder: string): boolean =>
-  startsAs(join(folder, 'history.jsonl'), 'history') ||
-  ['result', 'container-result'].some((kind) => startsAs(join(folder, 'result.json'), kind))
+/** What a run of that kind writes whose history or result is in the folder; none where there is neither. */
+export function filesOfRunIn(folder: string): readonly string[] {
+  const result = join(folder, 'result.json')
+  if (startsAs(result, 'container-result')) return OF_SERVICES
+  return startsAs(result, 'result') || startsAs(join(folder, 'history.jsonl'), 'history') ? OF_A_CLUSTER : []
+}
 
 /** A run's directory, and each of its files, stands for the file of this name in it. */
 export function inRun(path: string, name: string): string {

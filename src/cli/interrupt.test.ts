@@ -1,12 +1,22 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { fileURLToPath } from 'node:url'
-import { expect, test } from '@jest/globals'
+import { expect, jest, test } from '@jest/globals'
+import { Interrupt } from './interrupt.ts'
 
 const main = fileURLToPath(new URL('main.ts', import.meta.url))
 
 /** A command that goes on until it is interrupted, and says so when it is ready; no etcd is asked for anything. */
 const SERVES = ['fleetlock', '--listen', '127.0.0.1:0', '--endpoint', 'http://127.0.0.1:1']
+
+test('a signal that is passed on a second time does not mean: out at once', () => {
+  using _said = jest.spyOn(process.stderr, 'write').mockReturnValue(true)
+  using exit = jest.spyOn(process, 'exit').mockReturnValue(undefined as never)
+  using interrupt = new Interrupt()
+  process.emit('SIGTERM', 'SIGTERM')
+  process.emit('SIGTERM', 'SIGTERM')
+  expect([interrupt.signal.aborted, exit.mock.calls]).toEqual([true, []])
+})
 
 test.each([
   ['Ctrl-C', ['SIGINT']],

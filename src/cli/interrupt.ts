@@ -8,14 +8,17 @@ import { warn } from './terminal.ts'
 /** SIGHUP: the terminal was closed. */
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
 
+/** A signal to the whole group comes a second time from whoever started this and passes it on, as npm does. */
+const ECHO_MS = 500
+
 type Signal = (typeof SIGNALS)[number]
 
 /** Aborts at the first of these signals; disposing of it stops handling them. */
 export class Interrupt implements Disposable {
   readonly #controller = new AbortController()
   readonly #listener = (signal: Signal) => this.#interrupted(signal)
-  /** A signal other than SIGHUP has come. A closed terminal may send several SIGHUPs: they do not mean that a user insists. */
-  #asked = false
+  /** The first signal other than SIGHUP. A closed terminal may send several SIGHUPs: they do not mean that a user insists. */
+  #asked: { readonly signal: Signal; readonly at: number } | undefined
 
   constructor() {
     for (const signal of SIGNALS) process.on(signal, this.#listener)
@@ -30,8 +33,10 @@ export class Interrupt implements Disposable {
   }
 
   #interrupted(signal: Signal): void {
-    const again = this.#asked && signal !== 'SIGHUP'
-    this.#asked ||= signal !== 'SIGHUP'
+    const [asked, at] = [this.#asked, performance.now()]
+    const isEcho = asked?.signal === signal && at - asked.at < ECHO_MS
+    const again = asked !== undefined && signal !== 'SIGHUP' && !isEcho
+    if (signal !== 'SIGHUP') this.#asked ??= { signal, at }
     if (!this.signal.aborted) {
       warn('interrupted: tidying up (again: out at once)')
       this.#controller.abort(new Interrupted())

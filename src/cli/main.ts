@@ -261,6 +261,7 @@ process.stdout.on('error', (error) => {
 })
 // Node would end with 1, which says that a promise was broken
 process.on('uncaughtException', (error) => {
+  if (process.listenerCount('uncaughtException') > 1) return // a trial takes it for its platform's
   warn(`${paint.red('seatrial:')} ${explain(error).text}`)
   process.exit(EXIT['harness-fault'])
 })

@@ -68,6 +68,13 @@ describe('the directory of a run', () => {
       using directory = open()
       await directory.write(result)
     }
+    writeFileSync(at('services.log'), 'mine')
+    open()[Symbol.dispose]()
+    expect(readdirSync(folder).toSorted()).toEqual(['.seatrial', 'services.log'])
+    {
+      using directory = open()
+      await directory.write(result)
+    }
     using _next = new ContainerDirectory(folder)
     expect(readdirSync(folder)).toEqual(['.seatrial'])
   })

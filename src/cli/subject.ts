@@ -98,14 +98,15 @@ export const boundedSim: InstantWorld = {
   async run(trial, signal) {
     using _held = guardProcess()
     let stray: string | undefined
-    process.setUncaughtExceptionCaptureCallback((error) => void (stray ??= stackOf(error)))
+    const note = (error: unknown): void => void (stray ??= stackOf(error))
+    process.on('uncaughtException', note)
     try {
       const recording = await trustedSim.run({ ...trial, within }, signal)
       await straysHappen()
       if (stray === undefined) return recording
       return { ...recording, events: [...recording.events, processCrashed(stray, recording.endedAt)] }
     } finally {
-      process.setUncaughtExceptionCaptureCallback(null)
+      process.off('uncaughtException', note)
     }
   },
   runNow: (trial) => simWorld.runNow({ ...trial, within }),

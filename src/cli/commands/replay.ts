@@ -6,7 +6,7 @@ import { violatedBy } from '../../harness/judge.ts'
 import type { Judgement } from '../../invariants/verdict.ts'
 import type { RunResult } from '../../reporting/result.ts'
 import type { ExitCode } from '../exit.ts'
-import { REPORTS, runAt, startsAs } from '../files.ts'
+import { runAt, SCHEDULES, startsAs } from '../files.ts'
 import { statOf } from '../read-text.ts'
 import { show } from '../show.ts'
 import { platformBeside, platformOf, readRun, type StoredRun } from '../stored-run.ts'
@@ -15,9 +15,12 @@ import { runCommand, runSchedule, type RunOptions } from './run.ts'
 
 export type ReplayOptions = Partial<RunOptions>
 
+/** Each of these says by itself what is to be played. */
+const PLAYABLE = new Set([...SCHEDULES, 'history.jsonl', 'result.json'])
+
 /** @param given a run's directory or a file in it, or a schedule */
 export async function replayCommand(given: string, options: ReplayOptions): Promise<ExitCode> {
-  const path = REPORTS.includes(basename(given)) ? runAt(given) : given
+  const path = PLAYABLE.has(basename(given)) ? given : runAt(given)
   const isDirectory = statOf(path)?.isDirectory() === true
   const stored = isDirectory ? join(path, 'result.json') : path
   if (startsAs(stored, 'container-result')) {

@@ -14,6 +14,7 @@ import { UsageError } from '../exit.ts'
 import { orderOf } from './fleet-order.ts'
 import {
   type Answer,
+  NOBODY_KNOWS,
   sendRequest,
   type SendRequest,
   bodyOf,
@@ -148,7 +149,9 @@ export class ControlServer implements AsyncDisposable {
     const { promise, resolve } = Promise.withResolvers<Answer | undefined>()
     const number = orders.add(step, (answered) => {
       resolve(sendRequest(target, asked, body))
-      void promise.then((answer) => answered(answer ? answeredBy(answer.status, answer.body.toString()) : NO_ANSWER))
+      void promise.then((answer) =>
+        answered(answer && answer !== NOBODY_KNOWS ? answeredBy(answer.status, answer.body.toString()) : NO_ANSWER),
+      )
     })
     return number === undefined ? sendRequest(target, asked, body) : promise
   }

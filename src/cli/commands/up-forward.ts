@@ -9,10 +9,13 @@ const MOST_BYTES = 1024 * 1024
 /** How long one machine may be silent before the next is asked. */
 const SILENT_MS = 1_000
 
-/** What must not be done twice is waited for, and not asked of the next. */
+/**
+ * What must not be done twice is waited for, and not asked of the next. It is where the connection closes without a word: Docker
+ * accepts one for a machine that is off, too.
+ */
 const DONE_ONCE = new Set(['POST', 'PATCH'])
 const PATIENCE_MS = 30_000
-const NOBODY_KNOWS: Answer = {
+export const NOBODY_KNOWS: Answer = {
   status: 504,
   headers: { 'content-type': 'application/json' },
   body: Buffer.from(`${JSON.stringify({ error: 'the machine does not answer, and may have done it' })}\n`),
@@ -88,7 +91,7 @@ export function sendRequest(
       const { statusCode: status = 502, headers } = response
       buffer(response).then(
         (all) => resolve({ status, headers, body: all }),
-        () => resolve(undefined),
+        () => resolve(isDoneOnce ? NOBODY_KNOWS : undefined),
       )
     })
     sent.end(body)
