@@ -37,7 +37,7 @@ export const rebootOnceGood: Schedule = {
   ],
 }
 
-/** A unit's target state is garbled once it runs: in containers that may take longer than any round time. */
+/** A unit's target state is garbled when it has long been running: on a busy host its start may take more than a second. */
 export const garbledOnceUp: Schedule = {
   seatrial: 'schedule',
   version: 1,
@@ -54,6 +54,6 @@ export const garbledOnceUp: Schedule = {
       unit: 'a.service',
       file: '[Service]\nExecStart=/usr/bin/app\n',
     },
-    { when: { on: 'unit.up', plusMs: 500 }, do: 'garble-state', unit: 'a.service', state: 'bogus' },
+    { when: { at: 5_000 }, do: 'garble-state', unit: 'a.service', state: 'bogus' },
   ],
 }
