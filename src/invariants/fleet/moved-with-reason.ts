@@ -3,8 +3,9 @@ import type { Unit } from '../../fleet/unit.ts'
 import type { MachineId } from '../../history/event.ts'
 import { each, type Invariant } from '../invariant.ts'
 import { clock } from '../history/clock.ts'
+import { watchedSlowly } from '../history/stood-still.ts'
 import { hasPlaceFor, isToHavePlace } from './places.ts'
-import { registryOf, versionsDuring } from './registry-history.ts'
+import { behindMs, heardSince, registryOf, versionsDuring } from './registry-history.ts'
 import type { RegistryVersion } from './registry-version.ts'
 import type { View } from '../history/view.ts'
 import { hasItsMetadata, isItsMachine, isReplacedBy, mayBeNamed } from '../rules/units.ts'
@@ -31,12 +32,23 @@ export const movedWithReason: Invariant = {
       const { at, revision } = version
       const lagMs = 2 * view.tuning.callTimeoutMs
       if (versionsDuring(view, at - lagMs, at + lagMs).some((other) => mayLeave(taken, other))) return undefined
+      if (isByOldNews(view, taken)) return undefined
       return {
         says: `${unit.name} was taken from ${machine} at ${clock(at)} (revision ${revision}), which was there and could run it.`,
         at,
         events: [event],
       }
     }),
+}
+
+/** An engine whose watches are slow goes by what was so long ago. That a machine is still gone it has to make sure as it writes. */
+function isByOldNews(view: View, taken: Taken): boolean {
+  const { at } = taken.version
+  const from = at - behindMs(view)
+  if (!view.topology.machines.some(({ id }) => watchedSlowly(view, id, from, at))) return false
+  return versionsDuring(view, heardSince(view, at), at).some(
+    (other) => other.snapshot.machines.has(taken.machine) && mayLeave(taken, other),
+  )
 }
 
 /** The units that an engine took from their machines: nobody gave them another file or destroyed them. */
