@@ -40,9 +40,12 @@ const LACKING = new Set([
   ],
 ])
 
+export const stackOf = (error: unknown): string =>
+  error instanceof Error ? (error.stack ?? error.message) : String(error)
+
 /** The exit code of an error and what to print of it. */
 export function explain(error: unknown): { readonly exit: ExitCode; readonly text: string } {
   if (error instanceof UsageError) return { exit: EXIT.usage, text: printableLine(error.message) } // it may quote a file
-  if (!(error instanceof Error)) return { exit: EXIT['harness-fault'], text: String(error) }
-  return { exit: EXIT['harness-fault'], text: LACKING.has(error.name) ? error.message : (error.stack ?? error.message) }
+  const isLacking = error instanceof Error && LACKING.has(error.name)
+  return { exit: EXIT['harness-fault'], text: isLacking ? error.message : stackOf(error) }
 }

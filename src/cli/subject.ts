@@ -5,10 +5,11 @@ import { syncBuiltinESMExports } from 'node:module'
 import { setImmediate, setTimeout } from 'node:timers/promises'
 import { types } from 'node:util'
 import { Script } from 'node:vm'
-import type { Event } from '../history/event.ts'
 import { simWorld } from '../worlds/sim/sim-world.ts'
 import type { InstantWorld, World } from '../worlds/world.ts'
 import { onBusyMachine } from './busy.ts'
+import { stackOf } from './exit.ts'
+import { processCrashed } from './process-crashed.ts'
 import { Sampler, STRETCH_FILE } from './sampler.ts'
 
 class ProcessEnded extends Error {
@@ -46,15 +47,6 @@ export function guardProcess(): Disposable {
 
 /** What a platform has set off beside its programs gets its turn: a promise that nobody waits for, a timer that is due. */
 export const straysHappen = (): Promise<void> => setTimeout(0)
-
-/** How a history says that the platform has ended its process outside of any program. */
-export function processCrashed(stack: string, at: number): Event {
-  const source = 'platform'
-  return { id: `${source}/1`, at, source, seq: 1, kind: 'program.crashed', program: 'process', stack, final: true }
-}
-
-export const stackOf = (error: unknown): string =>
-  error instanceof Error ? (error.stack ?? error.message) : String(error)
 
 /** A stretch of a trial takes milliseconds of processor time. */
 const LONGEST_STRETCH_MS = 3_000

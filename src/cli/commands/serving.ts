@@ -8,7 +8,7 @@ import type { Kernel } from '../../runtime/kernel.ts'
 import { liveRunner } from '../../runtime/live.ts'
 import { STORE_PORT } from '../../store/contract.ts'
 import type { HttpOptions } from '../../worlds/docker/http/program-server.ts'
-import { EXIT, type ExitCode, UsageError } from '../exit.ts'
+import { EXIT, type ExitCode, UsageError, stackOf } from '../exit.ts'
 import { Interrupt } from '../interrupt.ts'
 import { print, warn } from '../terminal.ts'
 import { accessOf, type EtcdFlags, endpointsOf, etcdFlags, hushGrpc } from './etcd-flags.ts'
@@ -59,8 +59,7 @@ export async function serve<Server extends Served>(
   { what, open, lines, begun }: Serving<Server>,
 ): Promise<ExitCode> {
   using interrupt = new Interrupt()
-  const onCrash = (error: unknown): void =>
-    warn(error instanceof Error ? (error.stack ?? error.message) : String(error))
+  const onCrash = (error: unknown): void => warn(stackOf(error))
   return await onEtcd(options, async ({ kernel, store, endpoints, run }) => {
     await using server = await open({
       kernel,

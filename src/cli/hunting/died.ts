@@ -5,7 +5,7 @@ import type { Caught, HuntOutcome } from '../../harness/hunt.ts'
 import type { HuntTally } from '../../harness/hunt-tally.ts'
 import { judge } from '../../harness/judge.ts'
 import { noCrash } from '../../invariants/no-crash.ts'
-import { processCrashed } from '../subject.ts'
+import { processCrashed } from '../process-crashed.ts'
 import type { Died } from './hand.ts'
 
 export const diedIn = (died: Died, tally: HuntTally): HuntOutcome => ({ kind: 'found', tally, ...deathOf(died) })

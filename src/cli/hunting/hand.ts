@@ -4,8 +4,7 @@ import { Worker } from 'node:worker_threads'
 import type { HuntTally } from '../../harness/hunt-tally.ts'
 import type { Shrunk, Timed } from '../../harness/hunter.ts'
 import type { Schedule } from '../../schedule/schedule.ts'
-import { UsageError } from '../exit.ts'
-import { stackOf } from '../subject.ts'
+import { stackOf, UsageError } from '../exit.ts'
 import type { Found, HuntMessage, ThreadData } from './thread.ts'
 
 const THREAD = new URL(`./thread${import.meta.url.endsWith('.ts') ? '.ts' : '.js'}`, import.meta.url)

@@ -3,6 +3,7 @@
 // its other end.
 
 import { on } from 'node:events'
+import { setImmediate } from 'node:timers/promises'
 import { parentPort, workerData } from 'node:worker_threads'
 import { ownUnits } from '../../actions/unit-pool.ts'
 import type { DrawnUnit } from '../../actions/units-arbitrary.ts'
@@ -132,7 +133,7 @@ async function work({ job, cells }: ThreadData): Promise<void> {
     for (const schedule of batches.at(batch)) {
       if (!shared.wants(++run)) break
       const hit = hunter.look(schedule, tally)
-      if (path !== undefined) await straysHappen()
+      if (path !== undefined) await setImmediate() // for what it has set off; a timer would cost a millisecond each time
       ends = hit !== undefined && tellOf(hit)
       if (ends || (isLate() && !shared.hasFindAfter(run))) break
       if (clock() - toldAt < YIELD_MS) continue
@@ -148,6 +149,7 @@ async function work({ job, cells }: ThreadData): Promise<void> {
     const batch = shared.takeBatch()
     if (batch === undefined || (await lookAt(batch))) break
   }
+  if (path !== undefined) await straysHappen()
   const orders = parentPort && on(parentPort, 'message')
   tell({ kind: 'done' })
   for await (const [found] of orders ?? []) {
