@@ -5,7 +5,7 @@ import { violatedBy } from '../src/harness/judge.ts'
 import { runTrialNow } from '../src/harness/trial.ts'
 import type { Platform } from '../src/machine/platform.ts'
 import { reference } from '../src/machine/reference.ts'
-import { QUICK } from '../src/machine/tuning.ts'
+import { QUICK, REALISTIC } from '../src/machine/tuning.ts'
 import { now, type Program, sleep } from '../src/runtime/operation.ts'
 import { cluster } from '../src/schedule/arbitrary.ts'
 import type { Schedule } from '../src/schedule/schedule.ts'
@@ -50,4 +50,19 @@ test.each(platforms)('a program that never waits has crashed: $name', (platform)
   expect(judgement.assumptions.filter(({ broken }) => broken)).toEqual([])
   expect([judgement.verdict, violatedBy(judgement)]).toEqual(['violated', ['no-crash']])
   expect(recording.events.at(-1)).toMatchObject({ kind: 'program.crashed', source: 'm0.1', final: true })
+})
+
+test('one that waits has not, however long the schedule is: then it is the harness that gives up', () => {
+  const platform: Platform = {
+    ...reference,
+    *lockDaemon() {
+      for (;;) yield* sleep(20)
+    },
+  }
+  const WEEK = 7 * 24 * 3_600_000
+  const steps = [{ when: { at: WEEK }, do: 'compact' }] as const
+  const long = { ...schedule, topology: cluster({ both: 1 }), tuning: { ...REALISTIC, stormMs: 2 * WEEK }, steps }
+  const { judgement, recording } = runTrialNow(simWorld, long, platform)
+  expect([judgement.verdict, violatedBy(judgement)]).toEqual(['harness-fault', []])
+  expect(recording.events.at(-1)).toMatchObject({ kind: 'harness.fault', what: expect.stringContaining('too long') })
 })

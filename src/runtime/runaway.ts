@@ -31,7 +31,10 @@ export function stoppedIn({ latest }: Kernel, at: string | undefined): Runaway {
   return error
 }
 
-/** After `all` operations those of each host are counted; a host with more than `each` of them is a runaway. */
+/** Thrown when a runner has done all that it is allowed to, though no program was busy: there was too much time to fill. */
+export class Exhausted extends Error {}
+
+/** After `all` operations those of each host are counted; once a host has more than `each` of them, the runner ends. */
 export interface Allowance {
   readonly all: number
   readonly each: number
@@ -41,6 +44,9 @@ const AT_ONCE: Allowance = { all: 200_000, each: 100_000 }
 /** For a runner that serves one trial, which is to end. */
 export const ONE_TRIAL: Allowance = { all: 20_000_000, each: 5_000_000 }
 
+/** Operations in a second, from which on a host hardly ever waits. One of the reference makes some fifty at the quick times. */
+const BUSY = 200
+
 export class RunawayWatch {
   readonly #kernel: Kernel
   readonly #inAll: Allowance
@@ -48,6 +54,7 @@ export class RunawayWatch {
   /** How often each host was resumed since hosts are counted: in this millisecond, and in the whole trial. */
   readonly #now = new Map<string, number>()
   readonly #ever = new Map<string, number>()
+  #everSince: number | undefined
 
   /** @param inAll the allowance for the runner's whole life; the one for a single millisecond is fixed */
   constructor(kernel: Kernel, inAll: Allowance) {
@@ -64,7 +71,10 @@ export class RunawayWatch {
     if (this.#now.size > 0) this.#now.clear()
   }
 
-  /** @throws Runaway where the task keeps the runner too busy: it has crashed, at the place where it stands */
+  /**
+   * @throws Runaway where the task keeps the runner too busy: it has crashed, at the place where it stands
+   * @throws Exhausted
+   */
   #look(task: Task<unknown>): void {
     const why = this.#tooBusy(task.host.name)
     if (why === undefined) return
@@ -79,14 +89,16 @@ export class RunawayWatch {
   }
 
   #tooBusy(host: string): string | undefined {
-    const { resumed } = this.#kernel
+    const { resumed, timers } = this.#kernel
     if (resumed > this.#atOnce && counted(this.#now, host) > AT_ONCE.each) {
       return 'it does not wait: more than a hundred thousand operations within a millisecond'
     }
-    if (resumed > this.#inAll.all && counted(this.#ever, host) > this.#inAll.each) {
-      return 'it hardly ever waits: more operations than a whole run may take'
-    }
-    return undefined
+    if (resumed <= this.#inAll.all) return undefined
+    this.#everSince ??= timers.now()
+    if (counted(this.#ever, host) <= this.#inAll.each) return undefined
+    const seconds = (timers.now() - this.#everSince) / 1_000
+    if (this.#inAll.each < BUSY * seconds) throw new Exhausted('more operations than a whole run may take')
+    return 'it hardly ever waits: more operations than a whole run may take'
   }
 }
 

@@ -4,7 +4,7 @@ import type { Host } from './host.ts'
 import { Mailbox } from './mailbox.ts'
 import { now, type Program, receive, send, sleep, spawn } from './operation.ts'
 import { RandomStream } from './random.ts'
-import { Runaway } from './runaway.ts'
+import { Exhausted, Runaway } from './runaway.ts'
 import { runtimeContract } from '../worlds/contracts/runtime.ts'
 import { virtualRunner } from './virtual.ts'
 
@@ -127,6 +127,14 @@ describe('a program that keeps it from moving on', () => {
     )
     expect(() => timers.advance(100_000)).toThrow(/hardly ever waits/)
     expect(crashed).toHaveLength(1)
+  })
+
+  test('is none that only has much time to fill: the runner is exhausted, and nobody has crashed', () => {
+    const { kernel, timers } = virtualRunner({ all: 10_000, each: 1_000 })
+    const crashed: string[] = []
+    kernel.start('sound', host('one', crashed), sound(20))
+    expect(() => timers.advance(1_000_000)).toThrow(Exhausted)
+    expect(crashed).toEqual([])
   })
 
   function* sound(ms = 1_000): Program<void> {

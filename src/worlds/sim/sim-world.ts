@@ -9,7 +9,7 @@ import { startOf } from '../../machine/window.ts'
 import type { Host } from '../../runtime/host.ts'
 import type { Ending } from '../../runtime/operation.ts'
 import { RandomStream } from '../../runtime/random.ts'
-import { ONE_TRIAL, Runaway, stoppedIn } from '../../runtime/runaway.ts'
+import { Exhausted, ONE_TRIAL, Runaway, stoppedIn } from '../../runtime/runaway.ts'
 import { virtualRunner } from '../../runtime/virtual.ts'
 import { WIRE_PORT } from '../../runtime/wire.ts'
 import { STORE_PORT } from '../../store/contract.ts'
@@ -66,6 +66,12 @@ function begun(trial: Trial): Simulation {
   return simulation
 }
 
+const TOO_LONG: Fact = {
+  kind: 'harness.fault',
+  what: 'the schedule is too long to be simulated',
+  evidence: 'it takes more operations than a run may: shorten it, or give it slower times',
+}
+
 class Simulation {
   readonly #trial: Trial
   readonly #runner = virtualRunner(ONE_TRIAL)
@@ -77,7 +83,7 @@ class Simulation {
   readonly #machines = new Map<string, SimMachine>()
   readonly #context: SimContext
   #ending: Ending<void> | undefined
-  /** A program of the platform kept the trial from going on, and has crashed. */
+  /** A program of the platform kept the trial from going on, and has crashed; or the trial was too long. */
   #isCut = false
 
   constructor(trial: Trial) {
@@ -144,7 +150,8 @@ class Simulation {
       const stopped = within?.(stretch)
       if (stopped) throw stoppedIn(kernel, stopped.at)
     } catch (error) {
-      if (!(error instanceof Runaway)) throw error
+      if (error instanceof Exhausted) this.#context.world.record(TOO_LONG)
+      else if (!(error instanceof Runaway)) throw error
       this.#isCut = true
     }
     return this.#ending === undefined && !this.#isCut && timers.now() < longestMs
