@@ -15,11 +15,17 @@ import { Quiescence } from './quiescence.ts'
 import { runStep } from './step-runner.ts'
 import { Storm } from './storm.ts'
 
+export interface Conducting {
+  /** Absent: the schedule's own steps are played; else what is ordered, until no more is. */
+  readonly orders?: Orders | undefined
+  /** Whether word of what happens takes time to arrive, as it does from containers. */
+  readonly tellsLate?: boolean
+}
+
 /**
  * Conducts one trial of the schedule, from before the first machine has power until it may be judged.
- * @param orders absent: the schedule's own steps are played; else what is ordered, until no more is
  */
-export function* conduct(written: Schedule, orders?: Orders): Program<void> {
+export function* conduct(written: Schedule, { orders, tellsLate = false }: Conducting = {}): Program<void> {
   const schedule = forTheSlowest(orders ? { ...written, steps: orders.steps } : written)
   const { tuning } = schedule
   const quiescence = new Quiescence(schedule)
@@ -37,20 +43,22 @@ export function* conduct(written: Schedule, orders?: Orders): Program<void> {
 
   yield* phase('storm')
   const storm = new Storm(schedule, quiescence)
-  const steps = orders ? yield* playOrders(storm, orders) : yield* playSchedule(storm)
+  const steps = orders ? yield* playOrders(storm, orders) : yield* playSchedule(storm, tellsLate)
 
   storm.healing = true
   yield* phase('heal')
   yield* all(steps)
 
   yield* phase('settle')
-  const rest = yield* firstOf({ quiet: comeToRest(quiescence, tuning), late: pause(tuning.settleMs) })
+  // what was held up by a fault (a write in the buffers of a member that hung) arrives only once that fault is mended
+  const atRest = stays(() => quiescence.quiet, tuning.callTimeoutMs)
+  const rest = yield* firstOf({ quiet: atRest, late: pause(tuning.settleMs) })
   if (rest.winner === 'quiet') yield* record<ConductorFact>({ kind: 'quiet' })
   yield* phase('judge')
 }
 
 /** Ends when all is played, when nothing more will happen, or when the storm has lasted as long as it may. */
-function* playSchedule(storm: Storm): Program<readonly Task<void>[]> {
+function* playSchedule(storm: Storm, tellsLate: boolean): Program<readonly Task<void>[]> {
   const { schedule, quiescence } = storm
   const steps: Task<void>[] = []
   let before: Task<void> | undefined
@@ -60,9 +68,11 @@ function* playSchedule(storm: Storm): Program<readonly Task<void>[]> {
     steps.push(task)
     if (inTurn) before = task
   }
+  const isOver = (): boolean => storm.idle && quiescence.quiet
   yield* firstOf({
     played: all(steps),
-    quiet: until(() => storm.idle && quiescence.quiet),
+    // an operator's answer can be here before word of what it began, for which a step may be waiting
+    quiet: tellsLate ? stays(isOver, schedule.tuning.callTimeoutMs) : until(isOver),
     late: pause(schedule.tuning.stormMs),
   })
   return steps
@@ -100,15 +110,12 @@ function* comeUp({ topology, tuning }: Schedule, quiescence: Quiescence): Progra
   while ((yield* range({ key: 'health' })).kind !== 'ok') yield* sleep(tuning.heartbeatMs)
 }
 
-/**
- * At rest means quiet, and quiet still after the time that a call may take: what was held up by a fault (a write in the
- * buffers of a member that hung) arrives only once that fault is mended.
- */
-function* comeToRest(quiescence: Quiescence, tuning: Tuning): Program<void> {
+/** Waits until the condition is true, and true still after so long. */
+function* stays(condition: () => boolean, ms: number): Program<void> {
   do {
-    yield* until(() => quiescence.quiet)
-    yield* sleep(tuning.callTimeoutMs)
-  } while (!quiescence.quiet)
+    yield* until(condition)
+    yield* sleep(ms)
+  } while (!condition())
 }
 
 /** Generous: a container's start on a busy host is slow, and in the simulation waiting costs nothing. */

@@ -6,7 +6,7 @@ import type { Judgement } from '../invariants/verdict.ts'
 import type { Platform } from '../machine/platform.ts'
 import type { Schedule } from '../schedule/schedule.ts'
 import type { InstantWorld, Recording, Trial, World } from '../worlds/world.ts'
-import { conduct } from './conductor.ts'
+import { conduct, type Conducting } from './conductor.ts'
 import { judge, type OwnPromises } from './judge.ts'
 import { withMeasuredApps } from './measured-apps.ts'
 import { type Orders, ORDERS_PORT } from './orders.ts'
@@ -32,10 +32,11 @@ export async function runTrial(
   platform: Platform,
   { signal, onEvent, orders, ...own }: TrialOptions = {},
 ): Promise<Tried> {
-  const trial = { ...trialOf(schedule, platform, orders), ...(onEvent ? { onEvent } : {}) }
+  const isReal = world.name === 'docker'
+  const trial = { ...trialOf(schedule, platform, { orders, tellsLate: isReal }), ...(onEvent ? { onEvent } : {}) }
   const recording = await world.run(trial, signal)
   const played = orders ? orders.asPlayed(schedule, recording.endedAt) : schedule
-  return tried(world.name === 'docker' ? withMeasuredApps(played, recording.events) : played, recording, own)
+  return tried(isReal ? withMeasuredApps(played, recording.events) : played, recording, own)
 }
 
 export function runTrialNow(world: InstantWorld, schedule: Schedule, platform: Platform, own?: OwnPromises): Tried {
@@ -46,15 +47,15 @@ export function runTrialNow(world: InstantWorld, schedule: Schedule, platform: P
 export const recordNow = (world: InstantWorld, schedule: Schedule, platform: Platform, onEvent?: Listener): Recording =>
   world.runNow({ ...trialOf(schedule, platform), ...(onEvent && { onEvent }) })
 
-const trialOf = (schedule: Schedule, platform: Platform, orders?: Orders): Trial => ({
+const trialOf = (schedule: Schedule, platform: Platform, conducting: Conducting = {}): Trial => ({
   topology: schedule.topology,
   tuning: schedule.tuning,
   startsAt: schedule.startsAt,
   apps: schedule.apps,
   seed: schedule.seed,
   platform,
-  conductor: conduct(schedule, orders),
-  ...(orders && { ports: { [ORDERS_PORT]: orders.port } }),
+  conductor: conduct(schedule, conducting),
+  ...(conducting.orders && { ports: { [ORDERS_PORT]: conducting.orders.port } }),
 })
 
 const tried = (schedule: Schedule, recording: Recording, own?: OwnPromises): Tried => ({
