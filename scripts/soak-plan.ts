@@ -17,6 +17,7 @@ export const COMBINATIONS: readonly Combination[] = WHENS.flatMap((fleet) =>
 )
 
 export interface Ended {
+  /** Of one core. */
   readonly seconds: number
   readonly schedules: number
   readonly virtualMs: number
@@ -29,6 +30,7 @@ export interface Ended {
 /** One hunt. Absent end: it was begun, and killed or stopped: it is done again. */
 export interface Turn extends Combination {
   readonly seed: number
+  /** The last one that changed what is drawn, simulated or judged. */
   readonly commit: string
   readonly ended?: Ended | undefined
 }

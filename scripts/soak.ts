@@ -10,6 +10,7 @@ import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { parseResult } from '../src/reporting/result-codec.ts'
+import { costIn, COUNTED } from './process-cost.ts'
 import { type Ended, finds, heldFor, nextTurn, table, type Turn, withTurn } from './soak-plan.ts'
 
 const root = join(import.meta.dirname, '..')
@@ -38,8 +39,13 @@ const coreHours = values['core-hours']
 const hours = coreHours === undefined ? above0('hours', values.hours ?? '1') : above0('core-hours', coreHours) / cores
 const until = Date.now() + hours * 3_600_000
 
+const ASIDE = ['cli', 'containers', 'planning', 'reporting', 'testing', 'worlds/docker']
+
 const git = (...args: readonly string[]): string => execFileSync('git', args, { cwd: root, encoding: 'utf8' }).trim()
-const commit = `${git('rev-parse', '--short', 'HEAD')}${git('status', '--porcelain') === '' ? '' : ' and changes'}`
+/** What is drawn, simulated and judged: a change of anything else takes nothing from the hours before it. */
+const ON_TRIAL = ['--', 'src', 'package-lock.json', ':!*.test.ts', ...ASIDE.map((room) => `:!src/${room}`)]
+const isChanged = git('status', '--porcelain', ...ON_TRIAL) !== ''
+const commit = `${git('log', '-1', '--format=%h', ...ON_TRIAL)}${isChanged ? ' and changes' : ''}`
 
 /** Of a soak that goes on from none: in a new checkout it would look at the same schedules as every soak before it. */
 const firstSeed = randomInt(2 ** 30)
@@ -73,7 +79,7 @@ async function take(turn: Turn, seconds: number): Promise<Ended | undefined> {
   const directory = join(folder, `seed-${seed}-${process.pid}`) // a hunt may outlive a soak that was killed
   const options = { seed, seconds, pace, updates, fleet, workers: 1, out: directory }
   const typed = Object.entries(options).flatMap(([name, value]) => [`--${name}`, String(value)])
-  const child = spawn(process.execPath, [join(root, 'src/cli/main.ts'), 'hunt', ...typed], {
+  const child = spawn(process.execPath, [...COUNTED, join(root, 'src/cli/main.ts'), 'hunt', ...typed], {
     cwd: root,
     stdio: ['ignore', 'ignore', 'pipe'],
     detached: true, // Ctrl-C is for the soak, which passes it on
@@ -85,7 +91,8 @@ async function take(turn: Turn, seconds: number): Promise<Ended | undefined> {
   const began = Date.now()
   const code = await new Promise<number | null>((done) => child.on('close', done))
   stopped.signal.removeEventListener('abort', stop)
-  const took = (Date.now() - began) / 1000
+  // on a busy machine a hunt has less than a core
+  const took = Math.min((Date.now() - began) / 1000, costIn(errors) ?? Infinity)
   const file = join(root, directory, 'result.json')
   if (!existsSync(file)) {
     if (stopped.signal.aborted) return undefined
