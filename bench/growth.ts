@@ -1,6 +1,9 @@
 // How what a simulation costs grows: ten times the events are to cost about ten times as much. In processor time, since the
 // clock also counts what else the machine does.
 
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import type { MachineSpec } from '../src/machine/topology.ts'
 import { violatedBy } from '../src/harness/judge.ts'
 import { runTrialNow } from '../src/harness/trial.ts'
@@ -10,6 +13,7 @@ import { processorSeconds } from '../src/runtime/processor-time-fixture.ts'
 import { cluster } from '../src/schedule/arbitrary.ts'
 import type { Schedule, Step } from '../src/schedule/schedule.ts'
 import { simWorld } from '../src/worlds/sim/sim-world.ts'
+import { commandCost, path } from './command.ts'
 import { type Row, row } from './row.ts'
 
 const UNITS = 1_000
@@ -60,7 +64,25 @@ function cost(schedule: Schedule, runs: number): number {
 
 export function* growthRows(): Generator<Row> {
   yield* grown('units on as many machines', unitsOnMachines, UNITS, 1)
+  yield* asCommands()
   yield* grown('steps in a schedule', manySteps, STEPS, 3)
+}
+
+/** `seatrial run` with its reports, beyond what the smallest cluster costs. */
+function* asCommands(): Generator<Row> {
+  const folder = mkdtempSync(join(tmpdir(), 'seatrial-bench-'))
+  const run = (count: number): number => {
+    const file = join(folder, 'schedule.json')
+    writeFileSync(file, JSON.stringify(unitsOnMachines(count)))
+    return commandCost([path('src/cli/main.ts'), 'run', file, '--out', join(folder, 'run')], 3, 0)
+  }
+  try {
+    const [least, few, many] = [run(UNITS / 100), run(UNITS / 10), run(UNITS)]
+    yield row('seatrial run, 1,000 units on as many machines', many, 's')
+    yield row('seatrial run, 100 to 1,000 units, beyond 10', (many - least) / (few - least), '×', { atMost: 12 })
+  } finally {
+    rmSync(folder, { recursive: true, force: true })
+  }
 }
 
 function* grown(what: string, scheduleOf: (count: number) => Schedule, count: number, runs: number): Generator<Row> {
