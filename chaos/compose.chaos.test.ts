@@ -2,10 +2,10 @@
 // gone afterwards.
 
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
-import { readFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join, resolve } from 'node:path'
+import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from '@jest/globals'
+import { hostFiles } from '../src/cli/containers/host-files.ts'
 import { readProject } from '../src/containers/compose/read.ts'
 import type { Project } from '../src/containers/compose/project.ts'
 import { startServices, type Services } from '../src/worlds/docker/containers/services.ts'
@@ -41,8 +41,7 @@ const commandsIn = (): never => {
 async function project(text: string): Promise<Project> {
   const path = join(folder, 'compose.yaml')
   await writeFile(path, text)
-  const read = (file: string): string | undefined => (file === path ? readFileSync(file, 'utf8') : undefined)
-  return readProject({ paths: [path], files: { read, resolve }, variables: { IMAGE } })
+  return readProject({ paths: [path], files: hostFiles, variables: { IMAGE } })
 }
 
 const shop = `
@@ -55,11 +54,15 @@ services:
     command:
       - |
         const files = fs.readdirSync('/context').join()
+        if (fs.statSync('/scratch').uid !== 7) process.exit(1)
+        dns.lookup('linked', (error) => error && process.exit(1))
         http.createServer(async (_, answer) => answer.end(await (await fetch('http://store:81')).text() + files)).listen(80)
     scale: 2
     ports: ["\${PORT:-18099}:80"]
     healthcheck: { test: [CMD, node, -e, "fetch('http://localhost')"], interval: 1h }
     depends_on: { db: { condition: service_healthy } }
+    links: ["db:linked"]
+    tmpfs: /scratch:uid=7,mode=0700
   db:
     <<: *node
     command: ["http.createServer((_, answer) => answer.end(fs.readFileSync('/data/seed'))).listen(81)"]

@@ -1,27 +1,54 @@
 // Files of variables: `.env`, and those that `env_file` names.
 
+import { type Context, noteUnset } from './context.ts'
 import { interpolate, type Variables } from './interpolate.ts'
+import { ComposeInvalid } from './tree.ts'
 
-export interface EnvFile {
+interface EnvFile {
   /** Undefined: named without a value, and whoever reads the file has none either. */
   readonly values: Variables
   /** The first line that cannot be read, and why. */
   readonly problem?: { readonly line: number; readonly why: string } | undefined
+  /** Variables that a value refers to, and that have none. */
+  readonly unset: readonly { readonly line: number; readonly name: string }[]
 }
 
 /** The blanks before a name may be a byte order mark. */
 const LINE = /^\s*(?:export\s+)?([^\s=:#'"][^\s=:]*)\s*(?:[=:]\s*(.*))?$/
-const ESCAPES: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t' }
+const ESCAPES: Readonly<Record<string, string>> = {
+  a: '\u0007',
+  b: '\b',
+  f: '\f',
+  n: '\n',
+  r: '\r',
+  t: '\t',
+  v: '\v',
+  $: '$$',
+  '"': '"',
+  '\\': '\\',
+}
 
-/** @param known what values may refer to, besides those above them in the file */
-export function parseEnvFile(text: string, known: Variables = {}): EnvFile {
+/**
+ * @param known what values may refer to, besides those above them in the file
+ * @throws ComposeInvalid
+ */
+export function readEnvFile(file: string, known: Variables, context: Pick<Context, 'files' | 'note'>): Variables {
+  const { values, problem, unset } = parse(context.files.read(file) ?? '', known)
+  const source = { file, folder: '' }
+  if (problem) throw new ComposeInvalid({ source, line: problem.line }, problem.why)
+  for (const { line, name } of unset) noteUnset(context, name, { source, line })
+  return values
+}
+
+function parse(text: string, known: Variables): EnvFile {
   const values: Record<string, string | undefined> = {}
   const lines = text.split(/\r\n|\n|\r/)
+  const unset: { line: number; name: string }[] = []
   let problem: EnvFile['problem']
   let at = 0
   const wrong = (why: string): void => void (problem ??= { line: at + 1, why })
   const fill = (value: string): string => {
-    const filled = interpolate(value, { ...values, ...known }, () => {})
+    const filled = interpolate(value, { ...values, ...known }, (name) => unset.push({ line: at + 1, name }))
     if (filled.problem !== undefined) wrong(filled.problem)
     return filled.text
   }
@@ -32,7 +59,7 @@ export function parseEnvFile(text: string, known: Variables = {}): EnvFile {
     const quote = /^['"]/.exec(value ?? '')?.[0]
     if (name === undefined) wrong('expected NAME=value')
     else if (value === undefined) values[name] = known[name]
-    else if (quote === undefined) values[name] = fill(value.replace(/(?:^|\s+)#.*$/, '').trimEnd())
+    else if (quote === undefined) values[name] = fill(value.replace(/\s+#.*$/, '').trimEnd())
     else {
       // what is in quotes may go on for several lines
       let inner = quoted(value, quote)
@@ -43,12 +70,11 @@ export function parseEnvFile(text: string, known: Variables = {}): EnvFile {
         inner = quoted(text, quote)
       }
       if (inner === undefined) wrong(`no ${quote} ends the value`)
-      else
-        values[name] = quote === "'" ? inner.replaceAll("\\'", "'") : unescaped(fill(inner.replaceAll('\\$', '$$$$')))
+      else values[name] = quote === "'" ? inner.replaceAll("\\'", "'") : fill(unescaped(inner))
       at = last
     }
   }
-  return { values, problem }
+  return { values, problem, unset }
 }
 
 /** What is between the quote that begins the text and the next; undefined: there is none. */
@@ -60,4 +86,5 @@ function quoted(text: string, quote: string): string | undefined {
   return undefined
 }
 
-const unescaped = (text: string): string => text.replaceAll(/\\(.)/gs, (_, char: string) => ESCAPES[char] ?? char)
+/** Any other backslash stays, as in a pattern or a path of Windows. */
+const unescaped = (text: string): string => text.replaceAll(/\\(.)/gs, (both, char: string) => ESCAPES[char] ?? both)

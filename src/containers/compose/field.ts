@@ -30,9 +30,9 @@ export class Field {
     return tree === undefined || tree.kind === 'nothing' ? undefined : this.#inner(key, tree)
   }
 
-  /** Also those without a value. */
+  /** Also those without a value, but not those that an override has reset. */
   entries(): readonly (readonly [string, Field])[] {
-    return [...this.#entries()].map(([key, tree]) => [key, this.#inner(key, tree)])
+    return [...this.#entries()].flatMap(([key, tree]) => (tree.tag === 'reset' ? [] : [[key, this.#inner(key, tree)]]))
   }
 
   /** Where one is expected that may be written without its list. */
@@ -59,6 +59,13 @@ export class Field {
   count(): number {
     const text = this.text('a whole number')
     return /^\d{1,15}$/.test(text) ? Number(text) : this.fail('a whole number')
+  }
+
+  /** Of a file. It is octal however it is written, as for `chmod`. */
+  mode(): number {
+    const expected = 'a mode like 0440'
+    const digits = /^(?:0o)?([0-7]{1,5})$/.exec(this.text(expected))?.[1]
+    return digits === undefined ? this.fail(expected) : Number.parseInt(digits, 8)
   }
 
   amount(): number {

@@ -1,6 +1,6 @@
 // Configs and secrets: files that a service finds in its container.
 
-import { type Context, pathOf } from './context.ts'
+import { type Context, pathOf, variablesAt } from './context.ts'
 import type { Field } from './field.ts'
 import type { InnerFile } from './project.ts'
 
@@ -21,25 +21,20 @@ function fileOf(use: Field, all: Field | undefined, folder: string, context: Con
   const file = definition.get('file')
   if (file) {
     const source = pathOf(file, context)
-    return context.files.read(source) === undefined ? file.fail('a file that is there') : [{ target: path, source }]
+    return context.files.kindOf(source) === undefined ? file.fail('a file that is there') : [{ target: path, source }]
   }
   const content = contentOf(definition, context)
   if (content === undefined) {
     context.note(definition.place, `${definition.name} is not in this file: services that name it find no ${path}`)
     return []
   }
-  const number = (key: string, base: number, usual: number): number => {
-    const read = Number.parseInt((isLong ? use.get(key)?.text() : undefined) ?? '', base)
-    return Number.isNaN(read) ? usual : read
-  }
-  return [
-    { target: path, content, mode: number('mode', 8, 0o444), uid: number('uid', 10, 0), gid: number('gid', 10, 0) },
-  ]
+  const [mode, uid, gid] = isLong ? ['mode', 'uid', 'gid'].map((key) => use.get(key)) : []
+  return [{ target: path, content, mode: mode?.mode() ?? 0o444, uid: uid?.count() ?? 0, gid: gid?.count() ?? 0 }]
 }
 
 /** Undefined: somebody else has it, such as a swarm. */
-function contentOf(field: Field, { variables }: Context): string | undefined {
+function contentOf(field: Field, context: Context): string | undefined {
   const variable = field.get('environment')
-  if (variable) return variables[variable.text()] ?? variable.fail('a variable that is set')
+  if (variable) return variablesAt(field, context)[variable.text()] ?? variable.fail('a variable that is set')
   return field.get('content')?.text()
 }

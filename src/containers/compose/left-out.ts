@@ -40,16 +40,56 @@ const MEANS: Readonly<Record<string, string>> = {
   volumes_from: 'the service has only the volumes that it names itself',
 }
 
-export function noteLeftOut(service: Field, { note }: Context): void {
+/** All fields of what stands in a service, where a misspelt one would make it another service. */
+const INNER: Readonly<Record<string, string>> = {
+  healthcheck: 'test interval timeout retries start_period start_interval disable',
+  deploy: 'mode replicas labels rollback_config update_config resources restart_policy placement endpoint_mode',
+  'deploy.resources': 'limits reservations',
+  'deploy.resources.limits': 'cpus memory pids',
+  'deploy.restart_policy': 'condition delay max_attempts window',
+  'depends_on.*': 'condition required restart',
+  'ports.*': 'name mode host_ip target published protocol app_protocol',
+  'volumes.*': 'type source target read_only consistency bind volume tmpfs image',
+}
+
+const TOP = 'version name include services networks volumes secrets configs models'
+
+export const noteUnknownAtTop = (root: Field, context: Context): void => noteUnknown(root, TOP, context)
+
+function noteUnknown(mapping: Field, fields: string, { note }: Context): void {
+  const names = fields.split(' ')
+  for (const [key, field] of mapping.entries()) {
+    if (names.includes(key) || key.startsWith('x-')) continue
+    note(field.place, `${field.name} is left out: no field there is called so${hintAt(key, names)}`)
+  }
+}
+
+/** The mappings at a path of names, where `*` is each item or value. */
+function mappingsAt(field: Field | undefined, [name, ...rest]: readonly string[]): readonly Field[] {
+  if (field === undefined) return []
+  const isMapping = field.kind === 'mapping'
+  if (name === undefined) return isMapping ? [field] : []
+  if (name !== '*') return isMapping ? mappingsAt(field.get(name), rest) : []
+  return (isMapping ? field.entries().map(([, inner]) => inner) : field.items()).flatMap((it) => mappingsAt(it, rest))
+}
+
+export function noteLeftOut(service: Field, context: Context): void {
+  const { note } = context
   for (const [key, field] of service.entries()) {
     if (READ.has(key) || HARMLESS.has(key) || key.startsWith('x-') || field.kind === 'nothing') continue
-    const known = MEANS[key]
-    const like = known === undefined ? [...READ].find((other) => isLike(key, other)) : undefined
-    const means = known ?? `no field of a service is called so${like === undefined ? '' : `, is it ${like}?`}`
+    const means = MEANS[key] ?? `no field of a service is called so${hintAt(key, [...READ])}`
     note(field.place, `${field.name} is left out: ${means}`)
+  }
+  for (const [path, fields] of Object.entries(INNER)) {
+    for (const mapping of mappingsAt(service, path.split('.'))) noteUnknown(mapping, fields, context)
   }
   const devices = service.get('deploy')?.get('resources')?.get('reservations')?.get('devices')
   if (devices) note(devices.place, `${devices.name} is left out: the service runs without them`)
+}
+
+function hintAt(typed: string, names: readonly string[]): string {
+  const like = names.find((name) => isLike(typed, name))
+  return like === undefined ? '' : `, is it ${like}?`
 }
 
 /** The same letters, but for one more, one less, another one, or two that changed places. */

@@ -1,7 +1,7 @@
 // Compose files with those that override them and those that they include, as one.
 
-import { type Context, pathOf } from './context.ts'
-import { parseEnvFile } from './env-file.ts'
+import { type Context, noteUnset, pathOf } from './context.ts'
+import { readEnvFile } from './env-file.ts'
 import { Field } from './field.ts'
 import type { Variables } from './interpolate.ts'
 import { mergeFiles } from './merge.ts'
@@ -26,21 +26,33 @@ export function load(paths: readonly string[], folder: string, context: Context,
 export function fileAt(path: string, folder: string, context: Context): Tree | undefined {
   const text = context.files.read(path)
   if (text === undefined) return undefined
-  const source = { file: path, folder }
-  const trees = parseTrees(text, source, context.variables, (name, at) =>
-    context.note(at, `the variable ${name} is not set, and so is taken for empty`),
-  )
+  const source = { file: path, folder, variables: context.variables }
+  const trees = parseTrees(text, source, context.variables, (name, at) => noteUnset(context, name, at))
   const [first, ...more] = trees.filter(({ kind }) => kind !== 'nothing')
   if (first === undefined) throw new ComposeInvalid({ source, line: 1 }, 'the file is empty')
   if (first.kind !== 'mapping') throw new ComposeInvalid(first, 'this is no compose file, which begins with services:')
   return more.reduce<Tree>(mergeFiles, first)
 }
 
-/** The variables of a `.env`, if it is there. @param known come before them */
-export function variablesIn(path: string, known: Variables, { files }: Pick<Context, 'files'>): Variables {
-  const { values, problem } = parseEnvFile(files.read(path) ?? '', known)
-  if (problem) throw new ComposeInvalid({ source: { file: path, folder: '' }, line: problem.line }, problem.why)
-  return { ...values, ...known }
+/**
+ * The variables of those files that are there, a later one over an earlier one. A folder is none: Python's are often called `.env`.
+ * @param known come before them all
+ */
+export function variablesIn(
+  paths: readonly string[],
+  known: Variables,
+  context: Pick<Context, 'files' | 'note'>,
+): Variables {
+  const found = {}
+  for (const path of paths) {
+    if (context.files.kindOf(path) === 'file') Object.assign(found, readEnvFile(path, { ...found, ...known }, context))
+  }
+  return { ...found, ...known }
+}
+
+function fileThatIsThere(field: Field, context: Context): string {
+  const path = pathOf(field, context)
+  return context.files.kindOf(path) === 'file' ? path : field.fail('a file that is there')
 }
 
 function included(include: Field, context: Context, level: number): Tree {
@@ -51,7 +63,7 @@ function included(include: Field, context: Context, level: number): Tree {
   const directory = isLong ? include.get('project_directory') : undefined
   const folder = directory ? pathOf(directory, context) : context.files.resolve(paths[0] ?? '', '..')
   const given = isLong ? include.get('env_file')?.items() : undefined
-  const envFiles = given?.map((file) => pathOf(file, context)) ?? [context.files.resolve(folder, '.env')]
-  const variables = envFiles.reduce<Variables>((known, file) => variablesIn(file, known, context), context.variables)
+  const envFiles = given?.map((file) => fileThatIsThere(file, context)) ?? [context.files.resolve(folder, '.env')]
+  const variables = variablesIn(envFiles, context.variables, context)
   return load(paths, folder, { ...context, variables }, level + 1)
 }

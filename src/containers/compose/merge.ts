@@ -8,6 +8,8 @@ const REPLACED = /(?:^|\.)(?:command|entrypoint|healthcheck\.test)$/
 /** Written as lists or as mappings, and mappings either way. */
 const PAIRS = /(?:^|\.)(?:environment|labels|args|sysctls|annotations)$/
 const NAMES = /(?:^|\.)(?:depends_on|networks)$/
+/** Written as one text or as a list, and lists either way. */
+const LISTS = /^(?:env_file|tmpfs|dns|dns_search|dns_opt)$/
 
 /** A later file over an earlier one. */
 export function mergeFiles(base: Tree, over: Tree): Tree {
@@ -26,8 +28,9 @@ export function merge(base: Tree | undefined, over: Tree, path = ''): Tree {
   // the tag stays: what the service extends comes below this later
   if (over.tag === 'reset') return { kind: 'nothing', tag: 'reset', source: over.source, line: over.line }
   if (base === undefined || over.tag === 'override' || REPLACED.test(path)) return over
-  if (over.kind === 'nothing') return base
-  const [below, above] = [asMapping(base, path), asMapping(over, path)]
+  // a variable without a value has that of whoever starts the trial
+  if (over.kind === 'nothing') return /^(?:environment|build\.args)\./.test(path) ? over : base
+  const [below, above] = [inLongForm(base, path), inLongForm(over, path)]
   if (below.kind === 'mapping' && above.kind === 'mapping') {
     const entries = new Map(below.entries)
     for (const [key, tree] of above.entries) {
@@ -44,7 +47,8 @@ export function merge(base: Tree | undefined, over: Tree, path = ''): Tree {
 
 const textIn = (tree: Tree | undefined): string | undefined => (tree?.kind === 'text' ? tree.text : undefined)
 
-function asMapping(tree: Tree, path: string): Tree {
+function inLongForm(tree: Tree, path: string): Tree {
+  if (LISTS.test(path) && tree.kind === 'text') return { ...placeOf(tree), kind: 'list', items: [tree] }
   if (path === 'build' && tree.kind === 'text') {
     return { ...placeOf(tree), kind: 'mapping', entries: new Map([['context', tree]]) }
   }

@@ -61,16 +61,7 @@ function long(field: Field, context: Context): readonly Mount[] {
   }
   if (type === 'tmpfs') {
     const tmpfs = field.get('tmpfs')
-    const mode = tmpfs?.get('mode')?.text()
-    return [
-      {
-        kind: 'tmpfs',
-        target,
-        readOnly,
-        bytes: tmpfs?.get('size')?.bytes(),
-        mode: mode === undefined ? undefined : Number(mode),
-      },
-    ]
+    return [{ kind: 'tmpfs', target, readOnly, bytes: tmpfs?.get('size')?.bytes(), mode: modeOf(tmpfs?.get('mode')) }]
   }
   context.note(
     field.place,
@@ -79,11 +70,16 @@ function long(field: Field, context: Context): readonly Mount[] {
   return []
 }
 
+/** Here Compose takes a number as YAML does: 1023 is 01777. */
+const modeOf = (field: Field | undefined): number | undefined =>
+  field?.text().startsWith('0') ? field.mode() : field?.count()
+
 function tmpfsOf(field: Field): Mount {
   const [target = '', options = ''] = field.text('a path').split(':')
   const given = new Map(options.split(',').map((option) => option.split('=') as [string, string | undefined]))
-  const [, count, unit = 'b'] = /^(\d+)([bkmg]?)/i.exec(given.get('size') ?? '') ?? []
+  const [, count, unit = 'b'] = /^(\d+)([bkmg]?)b?$/i.exec(given.get('size') ?? '') ?? []
   const mode = given.get('mode')
+  const read = count === undefined ? /^(?:|r[ow]|mode=.*)$/ : /^(?:|r[ow]|(?:mode|size)=.*)$/
   return {
     kind: 'tmpfs',
     target,
@@ -91,6 +87,7 @@ function tmpfsOf(field: Field): Mount {
     bytes:
       count === undefined ? undefined : Number(count) * 1024 ** Math.max(0, 'bkmg'.indexOf(unit.toLowerCase() || 'b')),
     mode: mode === undefined ? undefined : Number.parseInt(mode, 8),
+    options: options.split(',').filter((option) => !read.test(option)),
   }
 }
 

@@ -110,7 +110,13 @@ export type Mount = { readonly target: string; readonly readOnly: boolean } & (
   | { readonly kind: 'bind'; readonly source: string; readonly options: readonly string[] }
   /** Without a source it has no name, and is new for each container. */
   | { readonly kind: 'volume'; readonly source?: string | undefined; readonly noCopy: boolean }
-  | { readonly kind: 'tmpfs'; readonly bytes?: number | undefined; readonly mode?: number | undefined }
+  | {
+      readonly kind: 'tmpfs'
+      readonly bytes?: number | undefined
+      readonly mode?: number | undefined
+      /** All others, as the engine takes them: `exec`, `uid=1000`. */
+      readonly options?: readonly string[]
+    }
 )
 
 /** A config or a secret: a file of this host, or one that is written into the container. */

@@ -1,12 +1,20 @@
 import { posix } from 'node:path'
 import { expect, test } from '@jest/globals'
-import { readProject } from './read.ts'
+import { type HostFiles, readProject } from './read.ts'
 
 type Files = Readonly<Record<string, string>>
 
 /** Reads `/shop/compose.yaml` among these files. */
 function read(files: Files, variables: Readonly<Record<string, string>> = {}, ...more: readonly string[]) {
-  const host = { read: (path: string) => files[path], resolve: (...path: string[]) => posix.resolve(...path) }
+  const isFolder = (path: string) => Object.keys(files).some((name) => name.startsWith(`${path}/`))
+  const host: HostFiles = {
+    kindOf: (path) => (path in files ? 'file' : isFolder(path) ? 'folder' : undefined),
+    read(path) {
+      if (isFolder(path) || files[path]?.includes('\0')) throw new Error(`${path} is no text`)
+      return files[path]
+    },
+    resolve: (...path) => posix.resolve(...path),
+  }
   return readProject({ paths: ['/shop/compose.yaml', ...more], files: host, variables })
 }
 
@@ -26,7 +34,7 @@ test.each([
   ],
   [
     'env_file: [a.env, { path: no.env, required: false }]\nenvironment: { A: over }',
-    { environment: { A: 'over', B: '12', Q: 'a # b\nc', S: '$A', T: 'x#y' } },
+    { environment: { A: 'over', B: 'over2', Q: 'a # b\nc', S: '$A', T: 'x#y' } },
   ],
   [
     'ports: ["8080:80", "127.0.0.1:53:53/UDP", 3000, "[::1]:5-6:7-8", { target: 9, published: "10" }]',
@@ -51,6 +59,14 @@ test.each([
         { kind: 'tmpfs', target: '/run', readOnly: false, bytes: 2_048, mode: 0o755 },
       ],
     },
+  ],
+  [
+    'volumes: [{ type: tmpfs, target: /a, tmpfs: { mode: 01777 } }, { type: tmpfs, target: /b, tmpfs: { mode: 0o755 } }, { type: tmpfs, target: /c, tmpfs: { mode: 1023 } }]',
+    { mounts: [{ mode: 0o1777 }, { mode: 0o755 }, { mode: 0o1777 }] },
+  ],
+  [
+    'tmpfs: /t:exec,uid=1000,mode=0700,size=50%',
+    { mounts: [{ bytes: undefined, mode: 0o700, options: ['exec', 'uid=1000', 'size=50%'] }] },
   ],
   ['volumes: ["C:\\\\data:/d:ro"]', { mounts: [{ kind: 'bind', target: '/d', readOnly: true, options: [] }] }],
   [
@@ -164,6 +180,108 @@ services:
   ])
 })
 
+const twoFiles = (base: string, over: string, files: Files = {}, variables = {}) =>
+  read({ '/shop/compose.yaml': base, '/shop/over.yaml': over, ...files }, variables, '/shop/over.yaml')
+
+test('an override adds to what is written as one text, takes away what it resets, and passes a variable on', () => {
+  const { services } = twoFiles(
+    `services:
+  web: { image: i, env_file: a.env, tmpfs: /a, depends_on: [db], environment: { GONE: 1, HOST: dev } }
+  db: { image: i }`,
+    `services:
+  web: { env_file: b.env, tmpfs: /b, depends_on: { db: !reset null }, environment: { GONE: !reset null, HOST: } }
+  db: !reset null`,
+    { '/shop/a.env': 'A=1', '/shop/b.env': 'B=2' },
+    { GONE: 'of the host', HOST: 'h' },
+  )
+  expect(services).toMatchObject([{ dependsOn: [], mounts: [{ target: '/a' }, { target: '/b' }] }])
+  expect(services[0]?.environment).toEqual({ A: '1', B: '2', HOST: 'h' })
+})
+
+test('a file of variables sees the earlier ones and the service, keeps backslashes, and tells of what is not set', () => {
+  const { services, notes } = read(
+    {
+      '/shop/compose.yaml': 'services: { web: { image: i, env_file: [a.env, b.env], environment: { USER: u } } }',
+      '/shop/a.env': 'PW=s3',
+      '/shop/b.env': String.raw`URL=pg://$USER:$PW@db
+COLOUR=#fff
+PATTERN="^\d+\.\$X\t\\"
+SAME="$X"
+CUT=pa$word`,
+    },
+    { X: String.raw`a\nb` },
+  )
+  expect(services[0]?.environment).toEqual({
+    ...{ USER: 'u', PW: 's3', URL: 'pg://u:s3@db', COLOUR: '#fff', CUT: 'pa' },
+    ...{ PATTERN: '^\\d+\\.$X\t\\', SAME: String.raw`a\nb` },
+  })
+  expect(notes).toEqual(['/shop/b.env, line 5: the variable word is not set, and so is taken for empty'])
+})
+
+test('a file that is included has its own variables, the later over the earlier', () => {
+  const files = {
+    '/shop/compose.yaml': 'include: [{ path: ../db/compose.yaml, env_file: [a.env, b.env] }]',
+    '/db/compose.yaml': 'services: { db: { image: "db:$TAG", environment: [TAG] } }',
+    '/shop/a.env': 'TAG=a',
+  }
+  expect(() => read(files)).toThrow('env_file[1] is "b.env", expected a file that is there')
+  expect(read({ ...files, '/shop/b.env': 'TAG=b' }).services).toMatchObject([
+    { image: 'db:b', environment: { TAG: 'b' } },
+  ])
+})
+
+test('a secret need be no text, and a folder called .env has no variables', () => {
+  const { services } = read({
+    '/shop/compose.yaml': `services: { web: { image: i, secrets: [key, { source: word, mode: 0o440 }] } }
+secrets: { key: { file: key.p12 }, word: { content: w } }`,
+    '/shop/key.p12': '\0',
+    '/shop/.env/bin/python': '',
+  })
+  expect(services[0]?.files).toMatchObject([{ source: '/shop/key.p12' }, { mode: 0o440 }])
+})
+
+test.each([
+  ['{ driver_opts: { type: none, o: bind, device: /srv/data } }', {}, 1],
+  ['{ driver_opts: { type: nfs, o: addr=files, device: ":/data" } }', {}, 1],
+  ['{ driver: cloud, driver_opts: { bucket: ours } }', {}, 1],
+  ['{ driver_opts: { type: tmpfs, device: tmpfs } }', { type: 'tmpfs', device: 'tmpfs' }, 0],
+])('a volume never stands for data that is there: %s', (volume, options, notes) => {
+  const project = read({
+    '/shop/compose.yaml': `services: { db: { image: i, volumes: ["d:/d"] } }\nvolumes: { d: ${volume} }`,
+  })
+  expect(project.volumes).toEqual([{ name: 'd', options }])
+  expect(project.notes).toHaveLength(notes)
+})
+
+test('the alias of a link is a name of that service, and of no second one', () => {
+  const { services, notes } = read({
+    '/shop/compose.yaml': `services:
+  db: { image: i }
+  web: { image: i, links: ["db:database"] }
+  job: { image: i, links: ["web:database"] }`,
+  })
+  expect(services).toMatchObject(
+    [['db', 'database'], ['web'], ['job']].map((aliases) => ({ network: { networks: [{ aliases }] } })),
+  )
+  expect(notes).toEqual([expect.stringContaining('services.job.links[0] is left out: database is db for all services')])
+})
+
+test('a misspelt field is told wherever it would make another service', () => {
+  const { notes } = read({
+    '/shop/compose.yaml': `services:
+  db: { image: i, healthcheck: { tests: x }, deploy: { replica: 3 } }
+  web: { image: i, depends_on: { db: { conditon: service_healthy } }, volumes: [{ target: /x, readonly: true }] }
+worker: { image: i }`,
+  })
+  expect(notes.map((note) => note.replace(/^.*?: (\S+) is left out: no field there is called so/, '$1'))).toEqual([
+    'worker',
+    'services.db.healthcheck.tests, is it test?',
+    'services.db.deploy.replica, is it replicas?',
+    'services.web.depends_on.db.conditon, is it condition?',
+    'services.web.volumes[0].readonly, is it read_only?',
+  ])
+})
+
 test('what a trial does without is said where it matters, with its line', () => {
   const lines = `enviroment: {}
 gpus: all
@@ -221,6 +339,7 @@ test.each([
     'line 2: services.a.depends_on names b, which does not run: it needs COMPOSE_PROFILES=p',
   ],
   ['services:\n  a: &a { image: i, x-b: [*a] }', 'line 2: its aliases repeat too much, or themselves'],
+  ['services:\n  a: { image: i, environment: *commn }', 'line 2: no &commn stands above'],
   ['services:\n  a: { extends: a }', 'line 2: services.a.extends leads back to itself'],
 ])('what cannot be used is refused by its line: %j', (text, message) => {
   expect(() => read({ '/shop/compose.yaml': text })).toThrow(`/shop/compose.yaml, ${message}`)

@@ -4,6 +4,8 @@ import type { Context, HostFiles } from './context.ts'
 import { extended } from './extends.ts'
 import { Field } from './field.ts'
 import type { Variables } from './interpolate.ts'
+import { noteUnknownAtTop } from './left-out.ts'
+import { linksOf, withAliases } from './links.ts'
 import { fileAt, load, variablesIn } from './load.ts'
 import { ordered } from './order.ts'
 import type { Project, Service } from './project.ts'
@@ -27,11 +29,12 @@ export interface ReadOptions {
 /** @throws ComposeInvalid in one line that begins with file and line */
 export function readProject({ paths, files, variables: given, profiles = [] }: ReadOptions): Project {
   const folder = files.resolve(paths[0], '..')
-  const found = variablesIn(files.resolve(folder, '.env'), given, { files })
+  const notes = new Set<string>()
+  const keep: Context['note'] = ({ source, line }, text) => void notes.add(`${source.file}, line ${line}: ${text}`)
+  const found = variablesIn([files.resolve(folder, '.env')], given, { files, note: keep })
   const folderName = folder.split(/[\\/]/).findLast((part) => part !== '') ?? ''
   const nameWith = (written: string | undefined): string =>
     plain(found['COMPOSE_PROJECT_NAME'] || written || folderName)
-  const notes = new Set<string>()
   const context = (name: string, note: Context['note']): Context => ({
     files,
     variables: { ...found, COMPOSE_PROJECT_NAME: name },
@@ -44,7 +47,7 @@ export function readProject({ paths, files, variables: given, profiles = [] }: R
     context(nameWith(undefined), () => {}),
   )
   const name = nameWith(new Field('', first).get('name')?.text())
-  const reading = context(name, ({ source, line }, text) => void notes.add(`${source.file}, line ${line}: ${text}`))
+  const reading = context(name, keep)
   const root = new Field('', load(paths, folder, reading))
   const wanted = [...profiles, ...(found['COMPOSE_PROFILES'] ?? '').split(',')].map((profile) => profile.trim())
   const services = servicesOf(root, new Set(wanted), reading)
@@ -62,17 +65,20 @@ function servicesOf(root: Field, profiles: ReadonlySet<string>, context: Context
   if (all === undefined) {
     throw new ComposeInvalid(root.place, 'this file has no services:, below which each service has its name')
   }
+  noteUnknownAtTop(root, context)
   const read = (path: string) => fileAt(path, context.files.resolve(path, '..'), context)
-  const enabled = all.entries().flatMap(([name, field]) => {
+  const running = all.entries().flatMap(([name, field]) => {
     const whole = extended(field, all, read, context)
     const own = whole.get('profiles')?.texts() ?? []
     const runs = own.length === 0 || profiles.has('*') || own.some((profile) => profiles.has(profile))
-    return runs ? [serviceOf(name, whole, root, context)] : []
+    return runs ? [{ name, whole }] : []
   })
+  const links = running.flatMap(({ whole }) => linksOf(whole))
+  const enabled = running.map(({ name, whole }) => serviceOf(name, whole, root, context))
   if (!enabled.some(({ copies }) => copies > 0)) {
     return all.refuse('has none that runs: look at their profiles and replicas')
   }
-  return ordered(enabled, all)
+  return ordered(withAliases(enabled, links, context), all)
 }
 
 /** As Compose makes a name of any text. */

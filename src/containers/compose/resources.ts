@@ -56,7 +56,7 @@ export function volumesOf(root: Field, services: readonly Service[], context: Co
       const user = root.get('services')?.get(service) ?? root
       user.refuse(`uses the volume ${name}, which has to stand below volumes:`)
     }
-    if (field && isExternal(field)) {
+    if (field && (isExternal(field) || isElsewhere(field))) {
       context.note(
         field.place,
         `${field.name} is empty and the trial's own, so that nothing happens to what is in yours`,
@@ -68,6 +68,13 @@ export function volumesOf(root: Field, services: readonly Service[], context: Co
 }
 
 const declared = (root: Field, key: string): ReadonlyMap<string, Field> => new Map(root.get(key)?.entries())
+
+/** Whether a volume stands for data that is there already: a folder of the host, a share, or what another driver keeps. */
+function isElsewhere(volume: Field): boolean {
+  const options = volume.get('driver_opts')?.pairs()
+  if ((volume.get('driver')?.text() ?? 'local') !== 'local') return true
+  return options?.has('device') === true && options.get('type') !== 'tmpfs'
+}
 
 /** Early releases of Compose had its name below `external`. */
 function isExternal(field: Field): boolean {

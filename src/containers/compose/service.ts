@@ -7,6 +7,7 @@ import type { Field } from './field.ts'
 import { healthOf } from './health.ts'
 import { innerFilesOf } from './inner-files.ts'
 import { noteLeftOut } from './left-out.ts'
+import { linksOf } from './links.ts'
 import { mountsOf } from './mounts.ts'
 import { attachmentOf } from './networks.ts'
 import { portsOf } from './ports.ts'
@@ -99,7 +100,7 @@ function pullOf(field: Field | undefined): Service['pull'] {
 }
 
 function dependenciesOf(field: Field): readonly Dependency[] {
-  const links = (field.get('links')?.texts() ?? []).map((link) => link.split(':')[0] ?? link)
+  const links = linksOf(field).map(({ service }) => service)
   const started = (service: string): Dependency => ({ service, until: 'started', isNeeded: true })
   const all = field.get('depends_on')
   const named = new Map(links.map((service) => [service, started(service)]))

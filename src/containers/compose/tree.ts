@@ -8,6 +8,8 @@ import { interpolate, type Variables } from './interpolate.ts'
 export interface Source {
   readonly file: string
   readonly folder: string
+  /** Those that it was read with: a file that is included has some of its own. */
+  readonly variables?: Variables
 }
 
 export interface Place {
@@ -99,7 +101,11 @@ class TreeMaker {
       throw new ComposeInvalid(above, 'its aliases repeat too much, or themselves')
     }
     const place = this.#placeOf(node, above)
-    if (isAlias(node)) return this.tree(node.resolve(this.#document), place, level + 1)
+    if (isAlias(node)) {
+      const anchored = node.resolve(this.#document)
+      if (anchored) return this.tree(anchored, place, level + 1)
+      throw new ComposeInvalid(place, `no &${node.source} stands above; put a text that begins with * in quotes`)
+    }
     const tag = /^!(reset|override)$/.exec(this.#tagOf(node))?.[1]
     const at: Place & { tag?: 'reset' | 'override' } = {
       ...place,
@@ -113,7 +119,7 @@ class TreeMaker {
     if (value === null || value === undefined) return { ...at, kind: 'nothing' }
     // a whole number as it is written: it may be a password of twenty digits, or begin with 0
     const written = isScalar(node) && typeof value === 'number' && /^[-+]?\d+$/.test(node.source ?? '') && node.source
-    const text = typeof value === 'string' ? value : written || JSON.stringify(value)
+    const text = typeof value === 'string' ? value : written || octal(node) || JSON.stringify(value)
     return { ...at, kind: 'text', text: this.#filled(text, place) }
   }
 
@@ -145,6 +151,10 @@ class TreeMaker {
 
   #tagOf = (node: unknown): string => (isMap(node) || isSeq(node) || isScalar(node) ? (node.tag ?? '') : '')
 }
+
+/** `0o755` as `0755`, its older form: so a mode stays one. */
+const octal = (node: unknown): string | false =>
+  isScalar(node) && /^0o[0-7]+$/.test(node.source ?? '') && `0${node.source?.slice(2)}`
 
 function mergedIn(tree: Tree): readonly (readonly [string, Tree])[] {
   if (tree.kind === 'mapping') return [...tree.entries]

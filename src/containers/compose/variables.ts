@@ -1,24 +1,29 @@
 // The variables that a service gets: from the files that it names, and above them its own.
 
-import { type Context, pathOf } from './context.ts'
-import { parseEnvFile } from './env-file.ts'
+import { type Context, pathOf, variablesAt } from './context.ts'
+import { readEnvFile } from './env-file.ts'
 import type { Field } from './field.ts'
-import { ComposeInvalid } from './tree.ts'
 
 type Values = Readonly<Record<string, string>>
 
 export function environmentOf(service: Field, context: Context): Values {
-  const files = (service.get('env_file')?.items() ?? []).map((field) => fileOf(field, context))
-  return Object.assign({}, ...files, valuesOf(service.get('environment'), context)) as Values
+  const own = valuesOf(service.get('environment'), context)
+  const found = {}
+  for (const field of service.get('env_file')?.items() ?? []) {
+    Object.assign(found, fileOf(field, { ...found, ...own }, context))
+  }
+  return { ...found, ...own }
 }
 
 /** One without a value has that of whoever starts the trial, or is not there. */
-export function valuesOf(field: Field | undefined, { variables }: Context): Values {
-  const pairs = [...(field?.pairs() ?? [])].map(([name, value]) => [name, value ?? variables[name]] as const)
-  return withValues(pairs)
+export function valuesOf(field: Field | undefined, context: Context): Values {
+  if (field === undefined) return {}
+  const variables = variablesAt(field, context)
+  return withValues([...field.pairs()].map(([name, value]) => [name, value ?? variables[name]]))
 }
 
-function fileOf(field: Field, context: Context): Values {
+/** @param known what its values may refer to, after the project's variables */
+function fileOf(field: Field, known: Values, context: Context): Values {
   const path = field.kind === 'mapping' ? (field.get('path') ?? field.fail('one with its path')) : field
   const isNeeded = field.kind !== 'mapping' || (field.get('required')?.flag() ?? true)
   const whole = pathOf(path, context)
@@ -30,9 +35,7 @@ function fileOf(field: Field, context: Context): Values {
       lines.map((line) => [line.slice(0, line.indexOf('=')), line.slice(line.indexOf('=') + 1)]),
     )
   }
-  const { values, problem } = parseEnvFile(text, context.variables)
-  if (problem) throw new ComposeInvalid({ source: { file: whole, folder: '' }, line: problem.line }, problem.why)
-  return withValues(Object.entries(values))
+  return withValues(Object.entries(readEnvFile(whole, { ...known, ...variablesAt(field, context) }, context)))
 }
 
 const withValues = (pairs: readonly (readonly [string, string | undefined])[]): Values =>

@@ -207,9 +207,9 @@ const volumeMount = (run: Run, mount: Mount): Dockerode.MountConfig =>
 
 function tmpfsOf(mount: Mount): readonly (readonly [string, string])[] {
   if (mount.kind !== 'tmpfs') return []
-  const { target, readOnly, bytes, mode } = mount
+  const { target, readOnly, bytes, mode, options = [] } = mount
   const size = bytes === undefined ? [] : [`size=${bytes}`]
-  return [[target, [readOnly ? 'ro' : 'rw', `mode=${(mode ?? 0o1777).toString(8)}`, ...size].join(',')]]
+  return [[target, [readOnly ? 'ro' : 'rw', `mode=${(mode ?? 0o1777).toString(8)}`, ...size, ...options].join(',')]]
 }
 
 const healthOptions = ({ test, intervalMs, timeoutMs, startPeriodMs, retries }: Health): Dockerode.HealthConfig => ({
