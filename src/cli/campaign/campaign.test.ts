@@ -139,6 +139,35 @@ withRedis('a campaign', () => {
   })
 })
 
+withRedis('a campaign whose server fails writes what it has', () => {
+  const draws = ['--seed', '7', '--runs', '3200', '--pace', 'quick', '--updates', 'never', '--fleet', 'never']
+  const platform = [
+    '--platform',
+    path('../../../platforms/seeded-bugs/uncoordinated.ts'),
+    '--invariant',
+    'reboot-limit',
+  ]
+
+  test.each([
+    ['it is full', ['CONFIG', 'SET', 'maxmemory', '1'], undefined, 1, /OOM/],
+    ['it stands still, at a signal', ['CLIENT', 'PAUSE', '8000'], 'SIGINT', 130, /stopped answering/],
+  ] as const)('%s', async (name, [command, ...words], signal, exit, missing) => {
+    await using redis = await startRedis()
+    const address = `redis://127.0.0.1:${redis.port}`
+    await using connection = await Connection.to(addressOf(address))
+    const out = join(folder, name)
+    const lead = seatrial('--queue', address, ...draws, ...platform, '--workers', '1', '--out', out)
+    await lead.says('found ')
+    await connection.redis.call(command, ...words)
+    if (signal) lead.child.kill(signal)
+    expect(await lead.end).toBe(exit)
+    const { hunt, judgement } = parseResult(readFileSync(join(out, 'result.json'), 'utf8'))
+    expect(judgement.verdict).toBe('violated')
+    expect(hunt?.missing).toEqual([expect.stringMatching(missing)])
+    expect(lead.said()).not.toMatch(/^ +at /m)
+  })
+})
+
 interface Running {
   readonly child: ChildProcess
   readonly end: Promise<number | null>

@@ -62,7 +62,7 @@ export class Joined {
     const hunted = joinHunts([...(this.#hunted ? [this.#hunted] : []), ...news])
     const both = this.#redis.multi().set(this.#key, pack(hunted), 'PX', KEPT_MS)
     for (const id of ids) both.hset(this.#queue.toKey(id), 'returnvalue', TAKEN)
+    this.#hunted = hunted // also where the server refuses, which ends the lead
     await both.exec()
-    this.#hunted = hunted
   }
 }

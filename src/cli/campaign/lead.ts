@@ -9,7 +9,7 @@ import type { HuntEnd } from '../../reporting/result.ts'
 import { UsageError } from '../exit.ts'
 import { type Campaign, Keys, queueOf, type Share, shareId } from './campaign.ts'
 import { Joined } from './joined.ts'
-import { type Connection, QueueUnavailable } from './queue.ts'
+import { type Connection, QueueUnavailable, reasonOf } from './queue.ts'
 
 /** It looks for news this often. */
 const LOOK_MS = 1_000
@@ -40,6 +40,7 @@ export class Lead {
   readonly #me = randomUUID()
   /** The server has lost its data, or somebody has removed it. */
   #isGone = false
+  #failure: string | undefined
 
   constructor(connection: Connection, name: string, campaign: Campaign) {
     this.#campaign = campaign
@@ -76,6 +77,11 @@ export class Lead {
     if ((await this.#redis.get(this.#post)) === this.#me) await this.#redis.del(this.#post)
   }
 
+  /** Why it could not lead to the end, such as a server that is full or has become a replica. */
+  get failure(): string | undefined {
+    return this.#failure
+  }
+
   get #post(): string {
     return this.#queue.toKey('lead')
   }
@@ -93,11 +99,12 @@ export class Lead {
   }
 
   /**
-   * Until every share is judged, the campaign's time is up, or the signal comes.
+   * Until every share is judged, the campaign's time is up, the signal comes, or the server fails.
    * @returns what all of them have seen; undefined where none was judged
    */
   async untilOver(signal: AbortSignal, onNews: (news: News) => void): Promise<Hunted | undefined> {
-    const { end, lost } = await Promise.race([this.#ended(signal, onNews), unanswered(signal)])
+    const ended = this.#ended(signal, onNews).catch((error: unknown) => this.#failed(error))
+    const { end, lost } = await Promise.race([ended, unanswered(signal)])
     const { hunted } = this.#joined
     return hunted && whole(hunted, end, lost)
   }
@@ -112,6 +119,13 @@ export class Lead {
     const lost = failed.map(({ data, failedReason }) => `share ${data.share} (${failedReason})`)
     if (this.#isGone) lost.push('what was left when the campaign vanished from the server')
     return { end, lost }
+  }
+
+  /** What was found until then is not lost with it. */
+  async #failed(error: unknown): Promise<Ended> {
+    this.#failure = reasonOf(error)
+    await this.#joined.hear().catch(() => {}) // a server that takes nothing may still tell
+    return { end: 'interrupted', lost: [`what was left when the campaign could not be led on (${this.#failure})`] }
   }
 
   /** Takes the campaign away from the server. */

@@ -143,7 +143,7 @@ export class Connection implements AsyncDisposable {
 }
 
 /** Node puts several attempts, as to an IPv4 and an IPv6 address, into one error without a text. */
-function reasonOf(error: unknown): string {
+export function reasonOf(error: unknown): string {
   if (error instanceof AggregateError && error.message === '') return reasonOf(error.errors[0])
   const says = error instanceof Error ? error.message : String(error)
   return says.startsWith('NOAUTH') ? 'it wants a password, in the address or in REDISCLI_AUTH' : says

@@ -21,7 +21,7 @@ import { runId, typed } from '../results.ts'
 import { openDirectory } from '../run-directory.ts'
 import { show, showFiles } from '../show.ts'
 import { progress } from '../progress.ts'
-import { paint, print } from '../terminal.ts'
+import { paint, print, warn } from '../terminal.ts'
 
 export interface CampaignOptions {
   readonly queue: string
@@ -72,7 +72,9 @@ export async function leadCommand(job: HuntJob, options: LeadOptions): Promise<E
   const seen = new Seen(json)
   const hunted = await lead.untilOver(signal, (news) => seen.hear(news))
   seen.stop()
-  if (!hunted) throw signal.aborted ? signal.reason : new QueueUnavailable('no share of the campaign was judged')
+  const { failure } = lead
+  if (!hunted)
+    throw signal.aborted ? signal.reason : new QueueUnavailable(failure ?? 'no share of the campaign was judged')
   const id = runId(about)
   const { result, written } = await writeHunt(directory, {
     ...hunted,
@@ -83,12 +85,19 @@ export async function leadCommand(job: HuntJob, options: LeadOptions): Promise<E
     printJoined(result, seen.judged)
     showFiles(result, written)
   }
+  if (failure !== undefined) {
+    warn(`${addressOf(options.queue).shown}: ${failure}`)
+    if (!json) print(goesOn())
+    return result.judgement.verdict === 'violated' ? EXIT.violated : EXIT['harness-fault']
+  }
   await worker?.stop() // only now: the server may be away
   await lead.leave()
   if (!signal.aborted && !written.lost.has('result.json')) await lead.forget()
-  else if (!json) print(`${paint.dim('goes on')}  the campaign is still there: the same command leads it again`)
+  else if (!json) print(goesOn())
   return signal.aborted ? EXIT.interrupted : exitOf(result.judgement.verdict)
 }
+
+const goesOn = (): string => `${paint.dim('goes on')}  the campaign is still there: the same command leads it again`
 
 /** @throws UsageError where something was typed that has no say here */
 function refuse(options: object, others: readonly string[], why: string): void {
