@@ -75,13 +75,14 @@ export async function openServices(
   const { containerHands } = await import('../../worlds/docker/containers/hands.ts')
   const { runLabels } = await import('../../worlds/docker/cleanup/run-labels.ts')
   const { ensureHandsImage } = await import('../../worlds/docker/images/ensure-images.ts')
+  const { withSignal } = await import('../../worlds/docker/images/registry.ts')
   const { ContainerCommands } = await import('../../worlds/docker/containers/commands.ts')
   const { CommandKiller } = await import('../../worlds/docker/containers/kill-commands.ts')
   const { HostCommands } = await import('../../worlds/docker/containers/commands-on-host.ts')
   const engine = await findEngine()
   const labels = runLabels(`seatrial-hands-${randomBytes(4).toString('hex')}`)
   const { docker } = engine
-  const killer = new CommandKiller({ docker, image: await ensureHandsImage(engine), labels })
+  const killer = new CommandKiller({ docker, image: await withSignal(engine, signal, ensureHandsImage), labels })
   const prepared = await prepareServices(engine, project, {
     commandsIn: (container, inside) => new ContainerCommands(container, inside, killer),
     onProgress: say,

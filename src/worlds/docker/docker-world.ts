@@ -38,6 +38,7 @@ import { newAuthority } from './registry/authority.ts'
 import { runLabels } from './cleanup/run-labels.ts'
 import type { SupportPods } from './trial/support-servers.ts'
 import { TrialRun } from './trial/trial-run.ts'
+import { withSignal } from './images/registry.ts'
 import { ensureTheirImage } from './theirs/program.ts'
 import { Releases } from './updates/releases.ts'
 
@@ -105,16 +106,18 @@ async function runTrial(
   const own = trial.topology.machines.flatMap(({ image }) => image ?? [])
   const programs = programsOf(trial.platform.programs, platformModule, trial.topology)
   const [images, platform, unitHost] = await Promise.all([
-    ensureImages(engine, { fleet, etcd: programs.etcd, onProgress: report }),
+    withSignal(engine, signal, (it) => ensureImages(it, { fleet, etcd: programs.etcd, onProgress: report })),
     platformFiles(trial.platform, platformModule, reference.name),
     fleet ? unitHostOf(engine.docker) : undefined,
     sweepLeftovers(engine),
   ])
   const theirs = theirImages(programs)
   const [ownImages, job] = await Promise.all([
-    ensureOwnImages(engine, own, report),
+    withSignal(engine, signal, (it) => ensureOwnImages(it, own, report)),
     jobLabel(engine.docker),
-    ...[...new Set(Object.values(theirs))].map((image) => ensureTheirImage(engine, image, report)),
+    ...[...new Set(Object.values(theirs))].map((image) =>
+      withSignal(engine, signal, (it) => ensureTheirImage(it, image, report)),
+    ),
   ])
   signal.throwIfAborted()
   const runId = `seatrial-${process.pid}-${randomBytes(4).toString('hex')}`

@@ -5,7 +5,7 @@ import type { Build, Service } from '../../../containers/compose/project.ts'
 import { oneLine } from '../engine/errors.ts'
 import type { Engine } from '../engine/find-engine.ts'
 import { findCredentials, registryOf } from '../images/credentials.ts'
-import { finish, isPresent, pull } from '../images/registry.ts'
+import { abortable, finish, isPresent, pull } from '../images/registry.ts'
 import { buildContext } from './build-context.ts'
 import { ServiceFailed } from './service-failed.ts'
 
@@ -21,7 +21,6 @@ export async function ensureServiceImages(
   services: readonly Service[],
   project: string,
   say: Say,
-  signal?: AbortSignal,
 ): Promise<ReadonlyMap<string, string>> {
   const images = new Map<string, string>()
   const done = new Map<string, Promise<void>>()
@@ -37,11 +36,7 @@ export async function ensureServiceImages(
     const once = `${name} ${service.platform ?? ''}`
     if (!done.has(once)) done.set(once, fetch(engine, service, name, say))
   }
-  signal?.throwIfAborted()
-  const aborted = new Promise<never>((_, reject) => {
-    signal?.addEventListener('abort', () => reject(signal.reason as Error), { once: true })
-  })
-  await Promise.race([aborted, Promise.allSettled(done.values())])
+  await Promise.allSettled(done.values()) // so that no build goes on in the background
   await Promise.all(done.values())
   return images
 }
@@ -63,6 +58,7 @@ async function build(engine: Engine, service: Service, plan: Build, name: string
     const context = await buildContext(plan.context, resolve(plan.context, plan.dockerfile), plan.inline)
     await pullPrivateBases(engine, context.text)
     const stream = await engine.docker.buildImage(context.archive, {
+      ...abortable(engine),
       version: '2',
       t: name,
       dockerfile: context.dockerfile,

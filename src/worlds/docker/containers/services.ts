@@ -13,6 +13,7 @@ import { allOf } from '../provisioning/pods.ts'
 import { ServiceContainer } from './service-container.ts'
 import { hearingServices } from './sdk-file.ts'
 import { ServiceFailed } from './service-failed.ts'
+import { withSignal } from '../images/registry.ts'
 import { ensureServiceImages } from './services-images.ts'
 import { copiesOf, networkOptions, type Run, volumeOptions } from './services-options.ts'
 import { startInOrder } from './start-order.ts'
@@ -84,7 +85,7 @@ export async function prepareServices(
   let starts = 0
   try {
     const [images] = await allOf([
-      ensureServiceImages(engine, project.services, project.name, say, options.signal),
+      withSignal(engine, options.signal, (it) => ensureServiceImages(it, project.services, project.name, say)),
       ...project.networks.map((network) => docker.createNetwork(networkOptions(run, network))),
     ])
     return {

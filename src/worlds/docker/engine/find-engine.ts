@@ -27,6 +27,8 @@ export interface Engine {
   readonly address: string
   /** Docker Desktop runs it in a virtual machine, whose paths and addresses are not this host's. */
   readonly desktop: boolean
+  /** Ends pulls and builds: see `withSignal`. */
+  readonly signal?: AbortSignal | undefined
 }
 
 export type EngineProbe =

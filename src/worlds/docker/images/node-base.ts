@@ -73,7 +73,10 @@ async function makeDebian(engine: Engine, { report, installTool }: BuildHooks): 
   await using folder = await temporaryFolder()
   const tar = join(folder.path, 'base.tar')
   const make = (): Promise<void> =>
-    runTool('mmdebstrap', ['--variant=minbase', 'bookworm', tar], { timeoutMs: DEBIAN_WITHIN_MS })
+    runTool('mmdebstrap', ['--variant=minbase', 'bookworm', tar], {
+      timeoutMs: DEBIAN_WITHIN_MS,
+      signal: engine.signal,
+    })
   try {
     await make().catch(async (error: unknown) => {
       if (!(error instanceof ToolFailed) || error.code !== 'missing' || !(await installTool('mmdebstrap'))) throw error

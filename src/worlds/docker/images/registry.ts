@@ -18,6 +18,21 @@ interface Step {
   readonly stream?: string
 }
 
+/**
+ * Gets images with an engine whose pulls and builds end at the signal.
+ * @throws the signal's reason, in place of whatever has failed by it
+ */
+export async function withSignal<T>(
+  engine: Engine,
+  signal: AbortSignal | undefined,
+  get: (engine: Engine) => Promise<T>,
+): Promise<T> {
+  return get({ ...engine, signal }).finally(() => signal?.throwIfAborted())
+}
+
+/** For a call that may take minutes. */
+export const abortable = ({ signal }: Pick<Engine, 'signal'>) => signal && { abortSignal: signal }
+
 export async function isPresent(engine: Engine, name: string): Promise<boolean> {
   try {
     await engine.docker.getImage(name).inspect()
@@ -38,7 +53,7 @@ interface PullOptions {
 
 /** Pulls one pinned tag. A registry that refuses or is not reached is an answer, not an exception. */
 export async function pull(
-  engine: Pick<Engine, 'docker'>,
+  engine: Pick<Engine, 'docker' | 'signal'>,
   name: string,
   { silenceMs = PULL_SILENCE_MS, credentials = findCredentials, platform }: PullOptions = {},
 ): Promise<PullOutcome> {
@@ -50,11 +65,13 @@ export async function pull(
   const abort = new AbortController()
   const tooQuiet = setTimeout(() => abort.abort(), silenceMs)
   try {
-    const options = { abortSignal: abort.signal, ...(authconfig && { authconfig }), ...(platform && { platform }) }
+    const abortSignal = AbortSignal.any([abort.signal, ...(engine.signal ? [engine.signal] : [])])
+    const options = { abortSignal, ...(authconfig && { authconfig }), ...(platform && { platform }) }
     const stream = await engine.docker.pull(name, options)
     await finish(engine, stream, () => tooQuiet.refresh())
     return { kind: 'pulled' }
   } catch (error) {
+    engine.signal?.throwIfAborted()
     if (abort.signal.aborted) return { kind: 'unreachable', why: `${name}: silence for ${silenceMs / 1_000} s` }
     const why = oneLine(error)
     return { kind: isRefusal(error, why) ? 'unknown-tag' : 'unreachable', why: why + lacks }
@@ -77,6 +94,7 @@ export async function build(
   },
 ): Promise<void> {
   const settings: ImageBuildOptions = {
+    ...abortable(engine),
     t: options.name,
     rm: true,
     forcerm: true,

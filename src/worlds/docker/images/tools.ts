@@ -1,5 +1,6 @@
 // Programs of the host that build what cannot be pulled. They inherit the environment: proxies and caches are the host's.
 import { spawn } from 'node:child_process'
+import { addAbortListener } from 'node:events'
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -10,6 +11,7 @@ export interface ToolRun {
   /** Added to the inherited environment. */
   readonly env?: Readonly<Record<string, string>>
   readonly timeoutMs: number
+  readonly signal?: AbortSignal | undefined
 }
 
 /** A tool that could not be started or that failed; the message ends with the tail of what it said. */
@@ -33,6 +35,7 @@ export function runTool(tool: string, args: readonly string[], run: ToolRun): Pr
     })
     // not spawn's own time-out: its timer survives a tool that could not be started, and keeps the process alive
     const tooLong = setTimeout(() => child.kill(), run.timeoutMs)
+    const stopping = run.signal && addAbortListener(run.signal, () => child.kill())
     let said = ''
     const listen = (chunk: Buffer): void => {
       said = (said + chunk.toString()).slice(-2_000) // the end says why
@@ -46,6 +49,7 @@ export function runTool(tool: string, args: readonly string[], run: ToolRun): Pr
     })
     child.on('close', (code, signal) => {
       clearTimeout(tooLong)
+      stopping?.[Symbol.dispose]()
       if (code === 0) resolve()
       else reject(new ToolFailed('failed', `${tool} ended with ${signal ?? `status ${code}`}: ${lastLines(said)}`))
     })

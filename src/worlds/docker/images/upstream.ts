@@ -54,17 +54,11 @@ async function buildFrom(engine: Engine, upstream: Upstream, base: string): Prom
   const bin = join(context.path, 'bin')
   await mkdir(bin)
   await copyFile(join(source, 'Dockerfile'), join(context.path, 'Dockerfile'))
-  if (base === 'scratch') await goBuild(upstream, { source, output: join(bin, upstream.binary), arch: engine.arch })
+  if (base === 'scratch') await goBuild(engine, upstream, source, join(bin, upstream.binary))
   await build(engine, context.path, { name: upstream.name, kind: upstream.image, base })
 }
 
-interface GoBuild {
-  readonly source: string
-  readonly output: string
-  readonly arch: string
-}
-
-async function goBuild(upstream: Upstream, { source, output, arch }: GoBuild): Promise<void> {
+async function goBuild({ arch, signal }: Engine, upstream: Upstream, source: string, output: string): Promise<void> {
   const args = [
     'build',
     '-trimpath',
@@ -76,14 +70,15 @@ async function goBuild(upstream: Upstream, { source, output, arch }: GoBuild): P
     upstream.goPackage,
   ]
   const env = { CGO_ENABLED: '0', GOOS: 'linux', GOARCH: arch, GOWORK: 'off' }
+  const within = { timeoutMs: GO_BUILD_WITHIN_MS, signal }
   await using other = await temporaryFolder()
   try {
-    if (upstream.goModule === undefined) await runTool('go', args, { cwd: source, env, timeoutMs: GO_BUILD_WITHIN_MS })
+    if (upstream.goModule === undefined) await runTool('go', args, { cwd: source, env, ...within })
     else {
       await copyFile(join(source, 'main.go'), join(other.path, 'main.go'))
       await writeFile(join(other.path, 'go.mod'), `module other\n\ngo 1.26.0\n\nrequire ${upstream.goModule}\n`)
       const flags = { ...env, GOFLAGS: '-mod=mod' } // it looks up what else is needed
-      await runTool('go', args, { cwd: other.path, env: flags, timeoutMs: GO_BUILD_WITHIN_MS })
+      await runTool('go', args, { cwd: other.path, env: flags, ...within })
     }
   } catch (error) {
     if (error instanceof ToolFailed && error.code === 'missing') {
