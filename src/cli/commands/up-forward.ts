@@ -9,11 +9,9 @@ const MOST_BYTES = 1024 * 1024
 /** How long one machine may be silent before the next is asked. */
 const SILENT_MS = 1_000
 
-/**
- * What must not be done twice is waited for, and not asked of the next. It is where the connection closes without a word: Docker
- * accepts one for a machine that is off, too.
- */
+/** What must not be done twice goes to a machine that was heard just before, is waited for, and is not asked of the next. */
 const DONE_ONCE = new Set(['POST', 'PATCH'])
+const BUSY_MS = 5_000
 const PATIENCE_MS = 30_000
 export const NOBODY_KNOWS: Answer = {
   status: 504,
@@ -71,27 +69,31 @@ export async function fleetAnswers(server: URL): Promise<boolean> {
   }
 }
 
-export function sendRequest(
+export async function sendRequest(target: Target, asked: IncomingMessage, body: Buffer): Promise<Answer | undefined> {
+  if (!DONE_ONCE.has(asked.method ?? '')) return send(target, asked, body, SILENT_MS)
+  // Docker accepts a connection for a machine that is off, and closes it just as one does that dies at its work
+  const isThere = await send({ ...target, path: '/' }, { method: 'OPTIONS', headers: {} }, Buffer.alloc(0), BUSY_MS)
+  return isThere && ((await send(target, asked, body, PATIENCE_MS)) ?? NOBODY_KNOWS)
+}
+
+function send(
   { server, path }: Target,
-  asked: IncomingMessage,
+  asked: Pick<IncomingMessage, 'method' | 'headers'>,
   body: Buffer,
+  timeout: number,
 ): Promise<Answer | undefined> {
   return new Promise((resolve) => {
     const { hostname, port, host } = server
     const headers = { ...asked.headers, host, connection: 'close' }
     const to = { hostname, port, path, method: asked.method, headers }
-    const isDoneOnce = DONE_ONCE.has(asked.method ?? '')
-    const sent = request({ ...to, timeout: isDoneOnce ? PATIENCE_MS : SILENT_MS, agent: false })
-    sent.on('timeout', () => {
-      if (isDoneOnce) resolve(NOBODY_KNOWS)
-      sent.destroy()
-    })
+    const sent = request({ ...to, timeout, agent: false })
+    sent.on('timeout', () => sent.destroy())
     sent.on('error', () => resolve(undefined))
     sent.on('response', (response) => {
       const { statusCode: status = 502, headers } = response
       buffer(response).then(
         (all) => resolve({ status, headers, body: all }),
-        () => resolve(isDoneOnce ? NOBODY_KNOWS : undefined),
+        () => resolve(undefined),
       )
     })
     sent.end(body)
