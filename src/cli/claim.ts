@@ -4,7 +4,7 @@
 import { existsSync, mkdirSync, readdirSync, rmdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { UsageError } from './exit.ts'
-import { filesOfRunIn, OF_A_RUN } from './files.ts'
+import { filesOfRunIn, OF_A_RUN } from './run-files.ts'
 import { beside, reasonOf } from './replace-file.ts'
 import { lockFile } from './run-lock.ts'
 

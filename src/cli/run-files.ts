@@ -1,0 +1,56 @@
+// Which files a run leaves in its directory, and how they are told from somebody's own.
+
+import { closeSync, openSync, readSync } from 'node:fs'
+import { basename, dirname, join } from 'node:path'
+import { statOf } from './read-text.ts'
+
+/** Whether a file begins as seatrial writes those of this kind, such as `history`. */
+export function startsAs(file: string, kind: string): boolean {
+  if (statOf(file)?.isFile() !== true) return false // what is read of a pipe is gone
+  let open: number | undefined
+  try {
+    open = openSync(file, 'r')
+    const bytes = Buffer.alloc(200)
+    // these are ASCII: what is left out is a byte-order mark, and the zeros of UTF-16
+    const text = bytes.toString('latin1', 0, readSync(open, bytes)).replaceAll(/[^!-~]/g, '')
+    return /^\{"seatrial":"([\w-]+)"/.exec(text)?.[1] === kind
+  } catch {
+    return false // it may not be read: whoever opens it is told
+  } finally {
+    if (open !== undefined) closeSync(open)
+  }
+}
+
+/** The schedules in a run's directory: the one that was run, and the one that a hunt had drawn. */
+export const SCHEDULES: readonly string[] = ['schedule.json', 'drawn.json']
+const OF_A_CLUSTER = [
+  ...SCHEDULES,
+  'history.jsonl',
+  'result.json',
+  'report.html',
+  'report.md',
+  'junit.xml',
+  'summary.txt',
+]
+const OF_SERVICES = ['schedule.json', 'result.json', 'report.html', 'summary.txt', 'services.log']
+/** All that a run of any kind may write. */
+export const OF_A_RUN: ReadonlySet<string> = new Set([...OF_A_CLUSTER, ...OF_SERVICES])
+
+/** The directory of the run that this is one of the files of; any other path as it is. */
+export function runAt(path: string): string {
+  const isInRun = OF_A_RUN.has(basename(path)) && filesOfRunIn(dirname(path)).length > 0
+  return isInRun && statOf(path)?.isFile() === true ? dirname(path) : path
+}
+
+/** What a run of that kind writes whose history or result is in the folder; none where there is neither. */
+export function filesOfRunIn(folder: string): readonly string[] {
+  const result = join(folder, 'result.json')
+  if (startsAs(result, 'container-result')) return OF_SERVICES
+  return startsAs(result, 'result') || startsAs(join(folder, 'history.jsonl'), 'history') ? OF_A_CLUSTER : []
+}
+
+/** A run's directory, and each of its files, stands for the file of this name in it. */
+export function inRun(path: string, name: string): string {
+  const run = runAt(path)
+  return statOf(run)?.isDirectory() === true ? join(run, name) : path
+}
