@@ -3,9 +3,8 @@
 
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { join, resolve } from 'node:path'
 import { afterAll, beforeAll, expect, test } from '@jest/globals'
-import { hostFiles } from '../src/cli/containers/host-files.ts'
 import { readProject } from '../src/containers/compose/read.ts'
 import type { Project } from '../src/containers/compose/project.ts'
 import { startServices, type Services } from '../src/worlds/docker/containers/services.ts'
@@ -41,7 +40,8 @@ const commandsIn = (): never => {
 async function project(text: string): Promise<Project> {
   const path = join(folder, 'compose.yaml')
   await writeFile(path, text)
-  return readProject({ paths: [path], files: hostFiles, variables: { IMAGE } })
+  const read = (file: string): string | undefined => (file === path ? text : undefined)
+  return readProject({ paths: [path], files: { kindOf: () => undefined, read, resolve }, variables: { IMAGE } })
 }
 
 const shop = `

@@ -5,7 +5,7 @@ import type Dockerode from 'dockerode'
 import { runLabels } from '../src/worlds/docker/cleanup/run-labels.ts'
 import { ContainerCommands } from '../src/worlds/docker/containers/commands.ts'
 import { CommandKiller } from '../src/worlds/docker/containers/kill-commands.ts'
-import { EMPTY_SDK_FILE, SDK_FILE } from '../src/worlds/docker/containers/sdk-file.ts'
+import { EMPTY_SDK_FILES, SDK_FILE } from '../src/worlds/docker/containers/sdk-file.ts'
 import { type Engine, findEngine } from '../src/worlds/docker/engine/find-engine.ts'
 import { ensureImages } from '../src/worlds/docker/images/ensure-images.ts'
 import { TAR_END, tarEntries } from '../src/worlds/docker/updates/tar-file.ts'
@@ -34,7 +34,7 @@ beforeAll(async () => {
     script('first_python', '#!/no/python\n'),
     script(
       'finally_ends',
-      '#!/bin/sh\necho "$SEED $HOSTNAME" >&2; echo "{}" >>"$ANTITHESIS_SDK_LOCAL_OUTPUT"; exit 3\n',
+      '#!/bin/sh\necho "$SEED $HOSTNAME" >&2; echo "{}" >"$ANTITHESIS_SDK_LOCAL_OUTPUT"; exit 3\n',
     ),
     script('serial_driver_stays', '#!/bin/sh\nsleep 1234 & echo goes on; sleep 1234\n'),
   ]
@@ -45,11 +45,12 @@ beforeAll(async () => {
       Entrypoint: ['sleep', '1000'],
       Cmd: [],
       Hostname: 'shop',
+      User: '1000',
       Env: [`ANTITHESIS_SDK_LOCAL_OUTPUT=${SDK_FILE}`],
     },
     HostConfig: { Init: true },
   })
-  await container.putArchive(Buffer.concat([tarEntries([EMPTY_SDK_FILE, ...files]), TAR_END]), { path: '/' })
+  await container.putArchive(Buffer.concat([tarEntries([...EMPTY_SDK_FILES, ...files]), TAR_END]), { path: '/' })
   await container.start()
   commands = new ContainerCommands(container, `${FOLDER}/`, new CommandKiller({ docker: engine.docker, image, labels }))
 })
@@ -73,7 +74,8 @@ test('commands run in a container as on a host, and end with all that they have 
   await expect(commands.run('first_python', never)).rejects.toThrow('first_python cannot be started: ')
 
   expect(await commands.run('finally_ends', never, { SEED: '7' })).toEqual({ code: 3, output: '7 shop\n' })
-  expect([await commands.readAssertions(), await commands.readAssertions()]).toEqual([['{}'], []])
+  await commands.run('finally_ends', never) // it empties its file first, as some SDKs do
+  expect([await commands.readAssertions(), await commands.readAssertions()]).toEqual([['{}', '{}'], []])
 
   const stop = new AbortController()
   const stopped = [1, 2].map(() => commands.run('serial_driver_stays', stop.signal))

@@ -50,6 +50,9 @@ export interface ContainerHands extends AsyncDisposable {
 
 export class CannotDo extends Error {}
 
+/** The cause is in the host, and so the same for every container. */
+export class HostCannotDo extends CannotDo {}
+
 /** How a command of the workload ended. */
 export interface Ended {
   /** Its exit code; undefined: it was stopped before it ended. */
@@ -67,7 +70,7 @@ export interface CommandRunner {
    * @throws CannotDo when it cannot be started, whatever was done to its container: says why
    */
   run(name: string, signal: AbortSignal, env?: Readonly<Record<string, string>>): Promise<Ended>
-  /** What programs have written by the Antithesis SDK's local output since the last call, a JSON line each. */
+  /** What programs have written by the Antithesis SDK's local output since the last call, a text of JSON each. */
   readAssertions(): Promise<readonly string[]>
 }
 

@@ -1,7 +1,7 @@
 // One trial of containers: the services start, the workload runs while faults come and go, all is mended, and the workload
 // looks at what is left.
 
-import { CannotDo, type ContainerHands } from '../contract.ts'
+import { CannotDo, type ContainerHands, HostCannotDo, type InForce } from '../contract.ts'
 import type { WorkloadEvent } from '../workload/events.ts'
 import { judge, type PromiseVerdict, type WorkloadJudgement } from '../workload/judge.ts'
 import { type Clock, Workload } from '../workload/workload.ts'
@@ -38,33 +38,60 @@ export const brokenIn = ({ judgement }: Pick<Trial, 'judgement'>): readonly Prom
 /** How many of its faults were in force. */
 export const faultsIn = ({ events }: Trial): number => events.filter(({ kind }) => kind === 'fault.started').length
 
-/** @throws ScheduleMisfit; the signal's reason when it is given up; whatever the engine and the workload throw */
+/**
+ * Where the harness fails after a promise broke, the trial is handed over all the same, as one that says nothing.
+ * @throws ScheduleMisfit; the signal's reason when it is given up; whatever else the engine and the workload throw
+ */
 export async function runTrial(schedule: FaultSchedule, options: TrialOptions): Promise<Trial> {
   const { start, signal, onEvent } = options
   signal.throwIfAborted()
-  await using subject = await start(signal)
-  const { services, runner, hands } = subject
-  const problem = misfit(schedule, services)
-  if (problem !== undefined) throw new ScheduleMisfit(problem)
   const events: TrialEvent[] = []
-  const clock = sinceNow(options.clock)
   const tell = (event: TrialEvent): void => {
     events.push(event)
     onEvent?.(event)
   }
+  let services: readonly string[] = []
+  let trial: Trial | undefined
+  try {
+    await using subject = await start(signal)
+    services = subject.services
+    const judgement = await conduct(schedule, subject, events, { clock: sinceNow(options.clock), signal, tell })
+    trial = { schedule, services, events, judgement, logs: {} }
+    trial = { ...trial, logs: await logsOf(subject) }
+    return trial
+  } catch (error) {
+    const judgement = { ...judge(events.filter(isOfWorkload)), unready: `the harness failed (${reasonOf(error)})` }
+    trial ??= { schedule, services, events, judgement, logs: {} }
+    if (signal.aborted || brokenIn(trial).length === 0) throw error
+    return trial
+  }
+}
+
+/** @param events those that were told */
+async function conduct(
+  schedule: FaultSchedule,
+  { services, runner, hands }: Subject,
+  events: readonly TrialEvent[],
+  { clock, signal, tell }: Omit<World, 'listen'>,
+): Promise<WorkloadJudgement> {
+  const problem = misfit(schedule, services)
+  if (problem !== undefined) throw new ScheduleMisfit(problem)
   const workload = await Workload.read({ runner, seed: schedule.seed, clock, tell, signal })
   tell({ kind: 'phase', at: clock.now(), phase: 'prepare' })
   const ready = await workload.begin()
   signal.throwIfAborted()
   if (ready) {
     tell({ kind: 'phase', at: clock.now(), phase: 'storm' })
-    await using storm = new Storm(schedule, hands, { clock, signal, tell })
+    await using storm = new Storm(schedule, hands, { clock, signal, tell, listen: () => workload.listen() })
     await workload.run(storm.over)
   }
   signal.throwIfAborted()
-  const judgement = judge(events.filter(isOfWorkload), workload.plan.endings)
-  return { schedule, services, events, judgement, logs: await logsOf(subject) }
+  return judge(events.filter(isOfWorkload), workload.plan.endings)
 }
+
+/** The first, where tidying up has failed too. */
+const reasonOf = (error: unknown): string =>
+  error instanceof SuppressedError ? reasonOf(error.suppressed) : error instanceof Error ? error.message : String(error)
 
 const isOfWorkload = (event: TrialEvent): event is WorkloadEvent =>
   event.kind !== 'phase' && !event.kind.startsWith('fault.')
@@ -78,6 +105,8 @@ interface World {
   readonly clock: Clock
   readonly signal: AbortSignal
   readonly tell: (event: TrialEvent) => void
+  /** Reads what programs have asserted. */
+  readonly listen: () => Promise<void>
 }
 
 /** The faults of a schedule, each at its time. What is in force when it is disposed of is mended at once. */
@@ -90,7 +119,7 @@ class Storm implements AsyncDisposable {
   constructor({ steps, lastsMs }: FaultSchedule, hands: ContainerHands, world: World) {
     const { clock, tell } = world
     const signal = AbortSignal.any([world.signal, this.#end.signal])
-    this.#faults = steps.map((step, index) => play(step, index + 1, hands, { clock, tell, signal }))
+    this.#faults = steps.map((step, index) => play(step, index + 1, hands, { ...world, signal }))
     this.over = Promise.all([clock.sleep(lastsMs, signal), ...this.#faults]).then(() =>
       tell({ kind: 'phase', at: clock.now(), phase: 'calm' }),
     )
@@ -107,15 +136,21 @@ async function play({ atMs, fault }: FaultStep, step: number, hands: ContainerHa
   const { clock, signal, tell } = world
   await clock.sleep(atMs, signal)
   if (signal.aborted) return
+  let inForce: InForce
   try {
-    const inForce = await hands.begin(fault)
-    tell({ kind: 'fault.started', at: clock.now(), step, seen: inForce.witness })
-    await clock.sleep(fault.forMs, signal)
-    tell({ kind: 'fault.ended', step, seen: await inForce.mend(), at: clock.now() })
+    inForce = await hands.begin(fault)
   } catch (error) {
     if (!(error instanceof CannotDo)) throw error
-    tell({ kind: 'fault.refused', at: clock.now(), step, why: error.message })
+    const where = error instanceof HostCannotDo && ({ anywhere: true } as const)
+    return tell({ kind: 'fault.refused', at: clock.now(), step, why: error.message, ...where })
   }
+  tell({ kind: 'fault.started', at: clock.now(), step, seen: inForce.witness })
+  // a program that starts again may begin its file of assertions anew
+  await Promise.all([
+    clock.sleep(fault.forMs, signal),
+    (fault.do === 'kill' || fault.do === 'restart') && world.listen(),
+  ])
+  tell({ kind: 'fault.ended', step, seen: await inForce.mend(), at: clock.now() })
 }
 
 async function logsOf(subject: Subject): Promise<Readonly<Record<string, string>>> {

@@ -12,7 +12,14 @@ export type TrialEvent =
   /** `step` counts from 1, in the schedule's order. */
   | { readonly at: number; readonly kind: 'fault.started'; readonly step: number; readonly seen: string }
   | { readonly at: number; readonly kind: 'fault.ended'; readonly step: number; readonly seen: string }
-  | { readonly at: number; readonly kind: 'fault.refused'; readonly step: number; readonly why: string }
+  | {
+      readonly at: number
+      readonly kind: 'fault.refused'
+      readonly step: number
+      readonly why: string
+      /** This host would refuse it for any service. */
+      readonly anywhere?: true
+    }
 
 /** When a phase began; 0 where it did not come to it. */
 export const beginOf = (phase: Phase, events: readonly TrialEvent[]): number =>

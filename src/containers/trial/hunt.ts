@@ -1,12 +1,12 @@
 // Draws schedules for given services and plays them one after the other, until one breaks a promise. That one is made small.
 
 import fc from 'fast-check'
-import type { ContainerFault } from '../contract.ts'
 import { goalsOf, type WorkloadGoal } from '../workload/judge.ts'
 import { DRAWN, faultScheduleArbitrary } from './arbitrary.ts'
 import { brokenIn, faultsIn, runTrial, type Trial, type TrialOptions } from './conductor.ts'
 import type { FaultSchedule } from './schedule.ts'
 import { bugOf, makeSmaller, type Smaller } from './smaller.ts'
+import { TriedFaults } from './tried-faults.ts'
 
 export interface HuntOptions extends Omit<TrialOptions, 'onEvent'> {
   readonly seed: number
@@ -41,11 +41,11 @@ export interface Found extends Smaller {
 export interface ContainerHunt {
   readonly runs: number
   readonly ms: number
-  /** `unready`: the services could not even be set up. */
+  /** `unready`: the services could not be set up, or the harness failed after a promise broke. */
   readonly ended: 'found' | 'time' | 'runs' | 'interrupted' | 'unready'
   /** For each kind of fault, how often it was in force. */
   readonly faults: Readonly<Record<string, number>>
-  /** Why kinds of faults were given up. */
+  /** Why kinds of faults were never in force. */
   readonly refused: Readonly<Record<string, string>>
   /** Of the runs in which a fault was in force, so many came to their last check, and so many did not. */
   readonly checked: number
@@ -61,7 +61,7 @@ export interface ContainerHunt {
 export async function huntContainers(options: HuntOptions): Promise<ContainerHunt> {
   const { clock, signal, budgetMs, maxRuns, onRun, onFind } = options
   const began = clock.now()
-  const [faults, refused]: [Record<string, number>, Record<string, string>] = [{}, {}]
+  const tried = new TriedFaults()
   const calm: FaultSchedule = {
     ...{ seatrial: 'container-schedule', version: 1, steps: [] },
     ...{ seed: options.seed, lastsMs: options.lastsMs },
@@ -75,18 +75,18 @@ export async function huntContainers(options: HuntOptions): Promise<ContainerHun
     if (trial === undefined) return undefined
     runs++
     if (faultsIn(trial) > 0) ends[trial.judgement.unchecked === undefined ? 'checked' : 'unchecked']++
-    tally(trial, faults, refused)
+    tried.add(trial)
     goals = goalsOf([{ goals }, trial.judgement])
     onRun?.({ run: runs, trial, ...(smaller && { smaller }) })
     return trial
   }
   const ended = (how: ContainerHunt['ended'], found?: Found): ContainerHunt => ({
-    ...{ runs, ms: clock.now() - began, ended: how, faults, refused, ...ends, goals },
+    ...{ runs, ms: clock.now() - began, ended: how, faults: tried.faults, refused: tried.refused, ...ends, goals },
     ...(found && { found }),
     ...(last && { last }),
   })
   for (;;) {
-    const schedule = last === undefined ? calm : draw(options, runs, last.services, Object.keys(refused))
+    const schedule = last === undefined ? calm : draw(options, runs, last.services, tried)
     const trial = await play(schedule)
     if (trial === undefined) return ended('interrupted')
     last = trial
@@ -102,10 +102,12 @@ export async function huntContainers(options: HuntOptions): Promise<ContainerHun
         known: run === 1 ? [] : [calm],
         // whatever fails now, the find is not lost over it
         play: (candidate) =>
-          play(candidate, true).catch((error: unknown) => {
-            options.onFailure?.(error)
-            return undefined
-          }),
+          play(candidate, true)
+            .then(ifSound)
+            .catch((error: unknown) => {
+              options.onFailure?.(error)
+              return undefined
+            }),
         onBest: (best) => onFind?.(best.trial),
         stop: () => signal.aborted || clock.now() >= until,
         settle: () => clock.now() >= foundAt + (until - foundAt) * SEARCHED,
@@ -120,33 +122,31 @@ export async function huntContainers(options: HuntOptions): Promise<ContainerHun
 /** This part of the time is for making a find smaller, and the rest for how often it shows. */
 const SEARCHED = 0.7
 
-const isDrawn = (kind: string): kind is ContainerFault['do'] => DRAWN.some((each) => each === kind)
+/** So many schedules are drawn for one that has a step that fits. */
+const DRAWS = 20
 
 function draw(
   { seed, lastsMs, spared = [] }: HuntOptions,
   run: number,
   all: readonly string[],
-  refused: readonly string[],
+  tried: TriedFaults,
 ): FaultSchedule {
-  const kinds = DRAWN.filter((kind) => !refused.includes(kind))
+  const kinds = DRAWN.filter((kind) => tried.mayBe(kind))
   const others = all.filter((name) => !spared.includes(name))
   const services = others.length === 0 ? all : others
   const arbitrary = faultScheduleArbitrary({ services, lastsMs, kinds })
-  const [schedule] = fc.sample(arbitrary, { seed: seed + run, numRuns: 1 })
+  const drawn = fc
+    .sample(arbitrary, { seed: seed + run, numRuns: DRAWS })
+    .map((each) => ({ ...each, steps: each.steps.filter(({ fault }) => tried.fits(fault)) }))
+  const schedule = drawn.find(({ steps }) => steps.length > 0) ?? drawn[0]
   if (schedule === undefined) throw new Error('no schedule was drawn')
   return schedule
 }
 
-/** What a host cannot do is not drawn again. What it did once it can do: then that one time it did not fit. */
-function tally({ events, schedule }: Trial, faults: Record<string, number>, refused: Record<string, string>): void {
-  for (const event of events) {
-    if (event.kind !== 'fault.started' && event.kind !== 'fault.refused') continue
-    const kind = schedule.steps[event.step - 1]?.fault.do
-    if (kind === undefined || !isDrawn(kind)) continue
-    if (event.kind === 'fault.started') faults[kind] = (faults[kind] ?? 0) + 1
-    else refused[kind] ??= event.why
-  }
-  for (const kind of Object.keys(faults)) delete refused[kind]
+/** What breaks while the harness fails may break by that. */
+function ifSound(trial: Trial | undefined): Trial | undefined {
+  if (trial?.judgement.unready === undefined || brokenIn(trial).length === 0) return trial
+  throw new Error(trial.judgement.unready)
 }
 
 async function unlessGivenUp<T>(running: Promise<T>, signal: AbortSignal): Promise<T | undefined> {

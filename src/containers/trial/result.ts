@@ -60,7 +60,9 @@ export function verdictOf(trial: Trial, hunt?: Pick<HuntedContainers, 'faults' |
 /** Why what has broken nothing shows nothing either; undefined: it does. */
 export function whyUndecided(trial: Trial, hunt?: Parameters<typeof verdictOf>[1]): string | undefined {
   const { promises, unchecked } = trial.judgement
-  if (!promises.some(({ verdict }) => verdict === 'held')) return 'no command of the workload came to its end'
+  // a place that is not reached proves nothing of a program that does nothing
+  if (!promises.some(({ id, verdict }) => verdict === 'held' && !id.startsWith('unreachable: ')))
+    return 'no command of the workload came to its end'
   if (!hunt) return trial.schedule.steps.length > 0 && faultsIn(trial) === 0 ? 'each fault was refused' : unchecked
   if (Object.keys(hunt.faults).length === 0) return 'the hunt ended before any fault was in force'
   return hunt.checked === 0 ? 'no run with faults came to its last check' : undefined

@@ -1,7 +1,7 @@
 // Two services that count together, and lose what one of them counted if it cannot reach the other when it hands that over:
 // every five seconds. On a clock that jumps, so that a run costs nothing.
 
-import { CannotDo, type ContainerFault, type ContainerHands } from '../contract.ts'
+import { CannotDo, HostCannotDo, type ContainerFault, type ContainerHands } from '../contract.ts'
 import type { Clock } from '../workload/workload.ts'
 import { JumpingClock } from '../workload/workload-fixture.ts'
 import type { StartSubject } from './ports.ts'
@@ -19,11 +19,14 @@ export interface Shop {
 export function shop({
   chance = () => true,
   refuses = [],
+  apart,
   firstFails = false,
   hangs = false,
 }: {
   chance?: (run: number) => boolean
   refuses?: readonly ContainerFault['do'][]
+  /** This service shares no network with another. */
+  apart?: string
   firstFails?: boolean
   /** A driver that meets a cut never ends. */
   hangs?: boolean
@@ -44,7 +47,7 @@ export function shop({
       }
       return Promise.resolve({
         services: ['a', 'b', 'c'],
-        hands: hands(clock, refuses, world),
+        hands: hands(clock, refuses, apart, world),
         runner: {
           list: () => Promise.resolve(['first_open', 'parallel_driver_add', 'finally_count']),
           async run(name, signal) {
@@ -76,9 +79,17 @@ export function shop({
   }
 }
 
-const hands = (clock: Clock, refuses: readonly string[], world: { cut: number }): ContainerHands => ({
+const hands = (
+  clock: Clock,
+  refuses: readonly string[],
+  apart: string | undefined,
+  world: { cut: number },
+): ContainerHands => ({
   async begin(fault) {
-    if (refuses.includes(fault.do)) throw new CannotDo(`this kernel cannot ${fault.do}`)
+    if (refuses.includes(fault.do)) throw new HostCannotDo(`this kernel cannot ${fault.do}`)
+    if (fault.do === 'cut' && apart && fault.peer !== undefined && [fault.service, fault.peer].includes(apart)) {
+      throw new CannotDo('they have no network in common')
+    }
     const parts = fault.do === 'cut' && fault.service !== 'c' && fault.peer !== 'c'
     await clock.sleep(10, new AbortController().signal)
     if (parts) world.cut++

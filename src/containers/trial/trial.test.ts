@@ -1,7 +1,10 @@
 import { describe, expect, test } from '@jest/globals'
+import { CannotDo } from '../contract.ts'
 import { brokenIn, runTrial, ScheduleMisfit, type TrialOptions } from './conductor.ts'
 import { faultScheduleOf } from './codec.ts'
 import { huntContainers, type HuntOptions } from './hunt.ts'
+import type { Subject } from './ports.ts'
+import { verdictOf } from './result.ts'
 import { bugOf, makeSmaller } from './smaller.ts'
 import { shop, type Shop } from './shop-fixture.ts'
 
@@ -46,6 +49,51 @@ describe('one trial', () => {
     const { judgement, events } = await play([cut], shop({ firstFails: true }))
     expect(judgement.unready).toBe('first_open ended with code 1: no such table')
     expect(events.some(({ kind }) => kind.startsWith('fault'))).toBe(false)
+  })
+
+  test('what broke is handed over where the harness fails, and is its verdict only if the trial was whole', async () => {
+    const world = shop()
+    const failing = (change: (subject: Subject) => Partial<Subject>) => ({
+      start: async (signal: AbortSignal) => {
+        const subject = await world.start(signal)
+        return { ...subject, ...change(subject) }
+      },
+    })
+    const gone = () => Promise.reject(new CannotDo('the engine is gone'))
+    expect(
+      verdictOf(
+        await play(
+          [cut],
+          world,
+          failing(() => ({ logOf: gone })),
+        ),
+      ),
+    ).toBe('violated')
+    const notMended = { hands: { begin: async () => ({ witness: '', mend: gone }), [Symbol.asyncDispose]: gone } }
+    await expect(
+      play(
+        [cut],
+        world,
+        failing(() => notMended),
+      ),
+    ).rejects.toThrow('the engine is gone')
+    const asserts = async () => ['{"antithesis_assert": {"assert_type": "unreachable", "message": "two leaders"}}']
+    const trial = await play(
+      [cut],
+      world,
+      failing(({ runner }) => ({ ...notMended, runner: { ...runner, readAssertions: asserts } })),
+    )
+    expect([verdictOf(trial), trial.judgement.unready]).toEqual([
+      'harness-fault',
+      'the harness failed (the engine is gone)',
+    ])
+    expect(brokenIn(trial)).toMatchObject([{ id: 'unreachable: two leaders' }])
+  })
+
+  test('a place that was never reached is no grounds for a verdict', async () => {
+    const trial = await play([], shop())
+    const promises = [{ id: 'unreachable: two leaders', says: '', verdict: 'held', cases: 1 }] as const
+    expect(verdictOf({ ...trial, judgement: { promises, goals: [] } })).toBe('undecided')
   })
 
   test('one that is given up leaves nothing, and one for other services does not begin', async () => {
@@ -152,6 +200,23 @@ describe('a hunt', () => {
     expect(Object.keys(faults)).not.toContain('cut')
     expect(ms).toBeLessThan(330_000)
   })
+
+  test.each([1, 2, 3, 4, 5, 6])(
+    'goes on cutting where only some services cannot be cut apart, seed %i',
+    async (seed) => {
+      const refused: string[] = []
+      const { ended } = await hunt(shop({ apart: 'c' }), {
+        seed: 100 * seed,
+        budgetMs: 3_600_000,
+        maxRuns: 300,
+        onRun: ({ trial, smaller }) => {
+          if (!smaller && trial.events.some(({ kind }) => kind === 'fault.refused')) refused.push('a run')
+        },
+      })
+      expect(ended).toBe('found')
+      expect(refused.length).toBeLessThanOrEqual(2) // c with a, and with b
+    },
+  )
 
   test('that cannot even set up the services says so after one run', async () => {
     const { ended, runs } = await hunt(shop({ firstFails: true }))

@@ -76,6 +76,26 @@ describe('what programs assert', () => {
     expect(judge(readSdkLines([line], 5)).promises).toMatchObject([{ verdict: 'violated', why: 'with {"order":7}' }])
   })
 
+  test.each([
+    ['"assert_type": "always", "condition": false', 'violated'],
+    ['"assert_type": "Always", "condition": "True", "id": 7', 'held'],
+    ['"assert_type": "always", "condition": 1, "details": null', 'held'],
+    ['"assert_type": "always_or_unreachable", "condition": 0, "details": {"NaN": NaN, "x": -Infinity}', 'violated'],
+    ['"assert_type": "unreachable"', 'violated'],
+  ])('is read as SDKs and scripts write it: %s', (fields, verdict) => {
+    const events = readSdkLines([`{"antithesis_assert": {"message": "m", ${fields}}}`], 5)
+    expect(judge(events).promises).toMatchObject([{ verdict }])
+  })
+
+  test.each([
+    ['"message": "m", "assert_type": "alway", "condition": false', 'assert_type: expected always, '],
+    ['"message": "m", "assert_type": "always", "condition": "maybe"', 'condition: expected true or false'],
+    ['"message": "m", "assert_type": "always", "conditon": false', 'it has no condition'],
+    ['"assert_type": "always", "condition": false', 'it has no message'],
+  ])('is never passed over where it cannot be read: %s', (fields, why) => {
+    expect(() => readSdkLines([`{"antithesis_assert": {${fields}}}`], 5)).toThrow(why)
+  })
+
   test('is a goal of the whole hunt, which one run meets', () => {
     const runs = [false, true, false].map((met) => judge(readSdkLines([said('a retry', 'sometimes', true, met)], 5)))
     expect(runs.map(({ goals }) => goals[0]?.met)).toEqual([false, true, false])

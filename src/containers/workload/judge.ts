@@ -32,7 +32,7 @@ export interface WorkloadGoal {
 }
 
 export interface WorkloadJudgement {
-  /** Why the run says nothing about the services: it could not be set up. Nothing had been done to them until then. */
+  /** Why the run says nothing about the services: it could not be set up, or the harness failed in it. */
   readonly unready?: string
   /** Why nobody has looked at what was left in the end, though the workload has a command for that. */
   readonly unchecked?: string

@@ -32,7 +32,7 @@ export class WorkloadInvalid extends Error {
 export const kindOf = (name: string): CommandKind | undefined =>
   KINDS.find((kind) => name.startsWith(PREFIXES[kind], name.lastIndexOf('/') + 1))
 
-/** @throws WorkloadInvalid when nothing in it would do anything to the services */
+/** @throws WorkloadInvalid when nothing in it would do anything to the services, or a command is misnamed */
 export function readTemplate(names: readonly string[]): Template {
   const sorted = names.toSorted()
   const of = (kind: CommandKind): readonly string[] => sorted.filter((name) => kindOf(name) === kind)
@@ -41,23 +41,26 @@ export function readTemplate(names: readonly string[]): Template {
     ...{ anytime: of('anytime'), eventually: of('eventually'), finally: of('finally') },
   }
   const { parallel, serial, singleton, anytime } = template
+  const slips = sorted.flatMap((name) => slipIn(name) ?? [])
+  if (slips.length > 0) throw new WorkloadInvalid(slips.join('\n'))
   if (parallel.length + serial.length + singleton.length + anytime.length > 0) return template
   const found = sorted.length === 0 ? 'it has no executables' : `it has only ${sorted.slice(0, 5).join(', ')}`
-  const hint = misnamed(sorted)[0]
+  const other = sorted.find((name) => !kindOf(name) && !name.startsWith(HELPER) && !name.startsWith('.'))
+  const hint = other && `${other} is no command: what others only use is called ${HELPER}…`
   throw new WorkloadInvalid(
     `the workload has nothing to run on the services: ${found}. ${hint ?? `An executable's name must begin with ${PREFIXES.parallel}, ${PREFIXES.serial}, ${PREFIXES.singleton} or ${PREFIXES.anytime}.`}`,
   )
 }
 
-/** What is in the folder but never runs, and was probably meant to: half a sentence each. */
-function misnamed(names: readonly string[]): readonly string[] {
-  return names.flatMap((name) => {
-    if (kindOf(name) || name.startsWith(HELPER) || name.startsWith('.')) return []
-    const plain = name.toLowerCase().replaceAll(/[-\s.]/g, '_')
-    const meant = KINDS.find((kind) => plain.startsWith(PREFIXES[kind]))
-    if (!meant) return [`${name} is no command: what others only use is called ${HELPER}…`]
-    return [`${name} never runs: call it ${PREFIXES[meant]}${name.slice(PREFIXES[meant].length)}`]
-  })
+/** Where a file never runs, and was meant to: a check that is passed over would make a run green. */
+function slipIn(path: string): string | undefined {
+  const name = path.slice(path.lastIndexOf('/') + 1)
+  const plain = name.toLowerCase().replaceAll(/[-\s.]/g, '_')
+  const meant = kindOf(name) ? undefined : KINDS.find((kind) => plain.startsWith(PREFIXES[kind]))
+  return (
+    meant &&
+    `${path} never runs: call it ${PREFIXES[meant]}${name.slice(PREFIXES[meant].length)}, or ${HELPER}… if it is not to`
+  )
 }
 
 /** Of several test templates in one place, each in a folder of its own, a run uses one: the seed chooses. */

@@ -55,6 +55,7 @@ export class Workload {
   readonly #stop: AbortSignal
   readonly #times = new Map<string, number>()
   #runs = 0
+  #heard: Promise<unknown> = Promise.resolve()
 
   private constructor(options: WorkloadOptions, template: Template) {
     this.#options = options
@@ -76,7 +77,7 @@ export class Workload {
   async begin(): Promise<boolean> {
     const { first } = this.plan
     const ended = first === undefined ? undefined : await this.#run(first, this.#limits.firstMs)
-    await this.#attempt(() => this.#listen())
+    await this.listen()
     this.#failed.signal.throwIfAborted()
     return first === undefined || ended?.code === 0
   }
@@ -106,7 +107,7 @@ export class Workload {
     if (ending !== undefined && !this.#stop.aborted) await this.#run(ending, this.#limits.endingMs)
     ended.abort()
     await listening
-    await this.#attempt(() => this.#listen())
+    await this.listen()
     this.#failed.signal.throwIfAborted()
   }
 
@@ -182,13 +183,17 @@ export class Workload {
   async #listenUntil(ended: AbortSignal): Promise<void> {
     while (!ended.aborted && !this.#stop.aborted) {
       await this.#pause(LISTEN_MS, ended)
-      await this.#attempt(() => this.#listen())
+      await this.listen()
     }
   }
 
-  async #listen(): Promise<void> {
+  /** Tells what programs have asserted since the last time. */
+  async listen(): Promise<void> {
     const { clock, runner, tell } = this.#options
-    for (const said of readSdkLines(await runner.readAssertions(), clock.now())) tell(said)
+    const hear = async (): Promise<void> => {
+      for (const said of readSdkLines(await runner.readAssertions(), clock.now())) tell(said)
+    }
+    await (this.#heard = this.#heard.then(() => this.#attempt(hear)))
   }
 
   /** The first error ends everything, and is thrown once all commands have ended. */

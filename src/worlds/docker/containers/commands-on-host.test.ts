@@ -1,4 +1,5 @@
 import { spawnSync } from 'node:child_process'
+import { watch } from 'node:fs'
 import { chmod, mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -41,6 +42,23 @@ printf '{"a":1}\\n{"b"' >>"$ANTITHESIS_SDK_LOCAL_OUTPUT"; exit 3`,
   const { code, output } = await commands.run('finally_a', never, { SEED: '7' })
   expect([code, output.endsWith('x127.0.0.1:1 7\n'), output.length < 40_000]).toEqual([3, true, true])
   expect([await commands.readAssertions(), await commands.readAssertions()]).toEqual([['{"a":1}'], []])
+})
+
+test('no command writes over what another one has asserted', async () => {
+  await save('anytime_a', '#!/bin/sh\necho "{\\"a\\":$N}" >"$ANTITHESIS_SDK_LOCAL_OUTPUT"')
+  for (const N of ['1', '2']) await commands.run('anytime_a', never, { N })
+  expect(await commands.readAssertions()).toEqual(['{"a":1}', '{"a":2}'])
+})
+
+test('a command that has ended keeps its code where what it left behind is stopped', async () => {
+  // the signal comes from what it has left, once it is gone itself
+  await save(
+    'anytime_a',
+    `#!/bin/sh\n(while kill -0 $$; do sleep 0.01; done; touch "${folder}/gone"; sleep 9) &\nexit 1`,
+  )
+  const stop = new AbortController()
+  const watcher = watch(folder, (_, name) => name === 'gone' && stop.abort())
+  expect(await commands.run('anytime_a', stop.signal).finally(() => watcher.close())).toMatchObject({ code: 1 })
 })
 
 test('a command ends though a daemon that it has started keeps its output', async () => {

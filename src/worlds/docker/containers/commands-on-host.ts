@@ -2,15 +2,15 @@
 
 import { spawn } from 'node:child_process'
 import { constants } from 'node:fs'
-import { access, mkdtemp, open, readdir, rm, stat } from 'node:fs/promises'
+import { access, mkdtemp, open, readdir, readFile, rm, stat } from 'node:fs/promises'
 import { constants as system, tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { CannotDo, type CommandRunner, type Ended } from '../../../containers/contract.ts'
 import { type CommandFile, executablesAmong, HEAD_BYTES } from '../../../containers/workload/executable.ts'
 import { SDK_OUTPUT } from '../../../containers/workload/sdk-output.ts'
 import { codeOf, oneLine } from '../engine/errors.ts'
-import { LinesRead } from './lines-read.ts'
 import { OutputTail } from './output-tail.ts'
+import { SdkFolder } from './sdk-entries.ts'
 
 type Environment = Readonly<Record<string, string | undefined>>
 
@@ -21,7 +21,8 @@ export class HostCommands implements CommandRunner, AsyncDisposable {
   readonly #folder: string
   readonly #env: Environment
   readonly #scratch: string
-  readonly #said = new LinesRead()
+  readonly #said = new SdkFolder()
+  #runs = 0
 
   private constructor(folder: string, env: Environment, scratch: string) {
     this.#folder = resolve(folder)
@@ -46,7 +47,7 @@ export class HostCommands implements CommandRunner, AsyncDisposable {
       const child = spawn(join(this.#folder, name), {
         detached: true,
         stdio: ['ignore', 'pipe', 'pipe'],
-        env: { ...this.#env, ...env, [SDK_OUTPUT]: this.#sdkFile },
+        env: { ...this.#env, ...env, [SDK_OUTPUT]: join(this.#scratch, `${++this.#runs}.jsonl`) }, // its own: see sdk-file.ts
       })
       const stopAll = (): void => {
         try {
@@ -59,7 +60,9 @@ export class HostCommands implements CommandRunner, AsyncDisposable {
       signal.addEventListener('abort', stopAll, { once: true })
       if (signal.aborted) stopAll()
       child.once('error', (error) => reject(new CannotDo(`${name} cannot be started: ${oneLine(error)}`)))
+      let wasStopped = false
       child.once('exit', () => {
+        wasStopped = signal.aborted
         const lingers = setTimeout(() => {
           stopAll()
           // a daemon has left the group, and would keep them open
@@ -72,30 +75,21 @@ export class HostCommands implements CommandRunner, AsyncDisposable {
         stopAll()
         // as shells count it
         const ended = code ?? 128 + (killedBy === null ? 0 : system.signals[killedBy])
-        resolve({ code: signal.aborted ? undefined : ended, output: output.text })
+        resolve({ code: wasStopped ? undefined : ended, output: output.text })
       })
     })
   }
 
   async readAssertions(): Promise<readonly string[]> {
-    try {
-      await using file = await open(this.#sdkFile)
-      const { size } = await file.stat()
-      const piece = Buffer.alloc(Math.max(0, size - this.#said.from))
-      const { bytesRead } = await file.read(piece, 0, piece.length, this.#said.from)
-      return this.#said.add(piece.subarray(0, bytesRead))
-    } catch (error) {
-      if (codeOf(error) === 'ENOENT') return []
-      throw error
+    const told: (readonly string[])[] = []
+    for (const name of await readdir(this.#scratch)) {
+      told.push(this.#said.news(name, await readFile(join(this.#scratch, name))))
     }
+    return told.flat()
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
     await rm(this.#scratch, { recursive: true, force: true })
-  }
-
-  get #sdkFile(): string {
-    return join(this.#scratch, 'sdk.jsonl')
   }
 
   async #files(): Promise<readonly CommandFile[]> {

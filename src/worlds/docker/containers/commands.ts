@@ -42,7 +42,7 @@ export class ContainerCommands implements CommandRunner {
 
   async run(name: string, signal: AbortSignal, env: Readonly<Record<string, string>> = {}): Promise<Ended> {
     const mark = `${this.#container.id.slice(0, 12)}-${++this.#last}`
-    const marked = { ...env, [COMMAND_MARK]: mark, [SDK_OUTPUT]: await this.#said.path }
+    const marked = { ...env, [COMMAND_MARK]: mark, [SDK_OUTPUT]: await this.#said.pathFor(mark) }
     const output = new OutputTail()
     const before = await this.#life()
     let exec: Dockerode.Exec

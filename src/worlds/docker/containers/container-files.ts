@@ -13,7 +13,7 @@ const STAT = z.object({
   'x-docker-container-path-stat': z
     .string()
     .transform((text) => parseJson(Buffer.from(text, 'base64').toString()))
-    .pipe(z.object({ size: z.number() })),
+    .pipe(z.object({ size: z.number(), mtime: z.string() })),
 })
 
 const isOutOfReach = (error: unknown): boolean => [404, 409].includes(statusOf(error) ?? 0)
@@ -42,33 +42,27 @@ export async function filesIn(container: Dockerode.Container, folder: string): P
   throw new CannotDo(`there is no folder ${folder} in the workload's container`)
 }
 
-/** In bytes; 0: there is no such file, or the container cannot be read just now. */
-export async function sizeOf(container: Dockerode.Container, path: string): Promise<number> {
+/** Another one after each change of the file; undefined: there is none, or the container cannot be read just now. */
+export async function stampOf(container: Dockerode.Container, path: string): Promise<string | undefined> {
   try {
     const { headers } = z.object({ headers: STAT }).parse(await container.infoArchive({ path }))
-    return headers['x-docker-container-path-stat'].size
+    const { size, mtime } = headers['x-docker-container-path-stat']
+    return `${size} ${mtime}`
   } catch (error) {
-    if (isOutOfReach(error)) return 0
+    if (isOutOfReach(error)) return undefined
     throw error
   }
 }
 
-/** @returns what the file holds from this byte on; undefined: there is none */
-export async function fileFrom(
-  container: Dockerode.Container,
-  path: string,
-  from: number,
-): Promise<Buffer | undefined> {
-  const pieces: Buffer[] = []
-  let at = 0
-  const found = await readArchive(container, path, (entry) => {
-    entry.on('data', (piece: Buffer) => {
-      const fresh = piece.subarray(Math.max(0, from - at))
-      at += piece.length
-      if (fresh.length > 0) pieces.push(fresh)
-    })
+/** What a file holds, or each file of a folder, by their names. Empty: there is none, or the container cannot be read just now. */
+export async function contentsAt(container: Dockerode.Container, path: string): Promise<ReadonlyMap<string, Buffer>> {
+  const files = new Map<string, Buffer>()
+  await readArchive(container, path, (entry) => {
+    const pieces: Buffer[] = []
+    entry.on('data', (piece: Buffer) => pieces.push(piece))
+    entry.on('end', () => entry.type === 'File' && files.set(entry.path, Buffer.concat(pieces)))
   })
-  return found ? Buffer.concat(pieces) : undefined
+  return files
 }
 
 /** @returns false: there is no such path, or the container cannot be read just now */

@@ -1,7 +1,7 @@
 // What is in force on the network of one container. The rules are kept here and put into the network as a whole each time that they
 // change, and again when a container has restarted: it then has a new network, and perhaps another address.
 
-import { CannotDo, type Target } from '../../../containers/contract.ts'
+import { CannotDo, HostCannotDo, type Target } from '../../../containers/contract.ts'
 import { BESIDE_LABEL } from '../cleanup/run-labels.ts'
 import { Helper, HelperGone, type Making, type Said } from './hands-helper.ts'
 import {
@@ -124,7 +124,7 @@ export class TargetNetwork {
     const script = await this.#script(helper)
     if (script === helper.inForce) return
     const { code, output } = await helper.shell.run(script)
-    if (code !== 0) throw new CannotDo(`${this.target.service}: ${whyNot(output)}`)
+    if (code !== 0) throw refusal(this.target.service, output)
     helper.inForce = script
   }
 
@@ -187,16 +187,24 @@ async function hookOf(shell: Helper, table: string): Promise<Hook> {
 }
 
 /** What stands in the way, from what nft and tc print. */
-function whyNot(output: string): string {
+function refusal(service: string, output: string): CannotDo {
+  if (/Exclusivity flag|File exists/.test(output)) {
+    return new CannotDo(`${service}: its network has a queueing discipline (tc qdisc) of its own`)
+  }
+  const lack = lackOfHost(output)
+  if (lack !== undefined) return new HostCannotDo(`${service}: ${lack}`)
+  return new CannotDo(`${service}: ${output.replaceAll(/\s+/g, ' ').trim()}`)
+}
+
+function lackOfHost(output: string): string | undefined {
   if (/qdisc kind is unknown/.test(output)) {
     return (
       "the kernel of Docker's host cannot delay packets or limit their rate: load the module there " +
       '(modprobe sch_netem sch_tbf; on Ubuntu and Debian it may be in the package linux-modules-extra)'
     )
   }
-  if (/Exclusivity flag|File exists/.test(output)) return 'its network has a queueing discipline (tc qdisc) of its own'
   if (/not supported|netlink/i.test(output))
     return "the kernel of Docker's host has no nftables: modprobe nf_tables there"
   if (/not permitted/i.test(output)) return 'Docker may not change networks here: a rootless engine, perhaps'
-  return output.replaceAll(/\s+/g, ' ').trim()
+  return undefined
 }

@@ -84,7 +84,8 @@ async function narrowed(network: TargetNetwork, kbits: number, partner: Partner 
   if (partner) await ping(network, partner.address, { count, size: PACKET, withinMs: 100 })
   const { output } = await network.ask('tc -s qdisc show')
   const waited = Math.max(0, ...[...output.matchAll(/overlimits (\d+)/g)].map(([, times]) => Number(times)))
-  if (partner && waited === 0) throw new Error(`${service} should send ${kbits} kbit/s, and no packet had to wait`)
+  if (partner?.answers === true && waited === 0)
+    throw new Error(`${service} should send ${kbits} kbit/s, and no packet had to wait`)
   return `${service} sends ${kbits} kbit/s: packets had to wait ${waited} times`
 }
 

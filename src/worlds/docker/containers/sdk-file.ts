@@ -4,35 +4,52 @@ import type Dockerode from 'dockerode'
 import type { CommandRunner } from '../../../containers/contract.ts'
 import { SDK_OUTPUT } from '../../../containers/workload/sdk-output.ts'
 import type { TarEntry } from '../updates/tar-file.ts'
-import { fileFrom, sizeOf } from './container-files.ts'
-import { LinesRead } from './lines-read.ts'
+import { contentsAt, stampOf } from './container-files.ts'
+import { SdkFolder } from './sdk-entries.ts'
 
 /** Where the container's own environment names no other. */
 export const SDK_FILE = '/seatrial/sdk.jsonl'
 
-/** Made before a container starts, so that programs can write to it whoever they run as, also where there is no /tmp. */
-export const EMPTY_SDK_FILE: TarEntry = { path: SDK_FILE.slice(1), content: Buffer.alloc(0), mode: 0o666 }
+/** Each run of a command has a file of its own here: some SDKs empty theirs, and then write over what others add. */
+const OF_COMMANDS = '/seatrial/commands/'
+
+/** Made before a container starts, so that programs can write to them whoever they run as, also where there is no /tmp. */
+export const EMPTY_SDK_FILES: readonly TarEntry[] = [
+  { path: SDK_FILE.slice(1), content: Buffer.alloc(0), mode: 0o666 },
+  { path: OF_COMMANDS.slice(1), content: Buffer.alloc(0), mode: 0o777 },
+]
 
 export class SdkFile {
   readonly #container: Dockerode.Container
-  readonly #lines = new LinesRead()
+  readonly #entries = new SdkFolder()
+  #stamp: string | undefined
+  #hasCommands = false
   #path: Promise<string> | undefined
 
   constructor(container: Dockerode.Container) {
     this.#container = container
   }
 
-  get path(): Promise<string> {
-    return (this.#path ??= this.#find())
+  /** The file for one run of a command. Where the container names its own, nothing else is known to be writable. */
+  async pathFor(run: string): Promise<string> {
+    const path = await this.#ownPath()
+    this.#hasCommands = path === SDK_FILE
+    return this.#hasCommands ? `${OF_COMMANDS}${run}.jsonl` : path
   }
 
-  /** The lines since the last call. */
+  /** The entries since the last call. */
   async read(): Promise<readonly string[]> {
-    const [path, { from }] = [await this.path, this.#lines]
+    const path = await this.#ownPath()
     // an engine that packs a file works for it, and most have nothing new
-    if ((await sizeOf(this.#container, path)) <= from) return []
-    const piece = await fileFrom(this.#container, path, from)
-    return piece ? this.#lines.add(piece) : []
+    const stamp = await stampOf(this.#container, path)
+    const own = stamp === undefined || stamp === this.#stamp ? [] : [...(await contentsAt(this.#container, path))]
+    if (own.length > 0) this.#stamp = stamp
+    const ofCommands = this.#hasCommands ? await contentsAt(this.#container, OF_COMMANDS) : []
+    return [...own, ...ofCommands].flatMap(([name, file]) => this.#entries.news(name, file))
+  }
+
+  #ownPath(): Promise<string> {
+    return (this.#path ??= this.#find())
   }
 
   async #find(): Promise<string> {

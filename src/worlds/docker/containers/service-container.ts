@@ -6,7 +6,7 @@ import { oneLine } from '../engine/errors.ts'
 import { linesOf } from '../machines/container.ts'
 import { TAR_END, tarEntries } from '../updates/tar-file.ts'
 import { HealthProbe } from './health-probe.ts'
-import { EMPTY_SDK_FILE } from './sdk-file.ts'
+import { EMPTY_SDK_FILES } from './sdk-file.ts'
 import { ServiceFailed } from './service-failed.ts'
 import { containerOptions, type Copy, endpoint, type HostPorts, networkName, type Run } from './services-options.ts'
 import { freePort, takenPort } from './services-ports.ts'
@@ -129,7 +129,7 @@ export class ServiceContainer {
     const written = service.files.flatMap((file) =>
       'content' in file ? [{ ...file, path: file.target.slice(1), content: Buffer.from(file.content) }] : [],
     )
-    const files = [...(service.readOnly ? [] : [EMPTY_SDK_FILE]), ...written]
+    const files = [...(service.readOnly ? [] : EMPTY_SDK_FILES), ...written]
     if (files.length > 0) await container.putArchive(Buffer.concat([tarEntries(files), TAR_END]), { path: '/' })
   }
 

@@ -4,7 +4,7 @@
 import { Header } from 'tar'
 
 export interface TarEntry {
-  /** With forward slashes. */
+  /** With forward slashes; a folder's ends with one. */
   readonly path: string
   readonly content: Buffer
   /** By default 644, and root's. */
@@ -25,7 +25,8 @@ export const TAR_END = Buffer.alloc(2 * BLOCK)
 
 function head({ path, content, mode = 0o644, uid = 0, gid = 0 }: TarEntry): Buffer {
   const block = Buffer.alloc(BLOCK)
-  const header = new Header({ path, size: content.length, type: 'File', mode, uid, gid, mtime: new Date(0) })
+  const type = path.endsWith('/') ? 'Directory' : 'File'
+  const header = new Header({ path, size: content.length, type, mode, uid, gid, mtime: new Date(0) })
   if (header.encode(block, 0)) throw new Error(`the path ${path} is too long for a tar archive`)
   return block
 }
