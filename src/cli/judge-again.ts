@@ -25,7 +25,7 @@ export async function judgeAgain(path: string, options: { readonly json?: boolea
 export function judged(
   path: string,
   { events, header, schedule }: History & { readonly schedule: Schedule },
-  own?: OwnPromises,
+  own: OwnPromises,
 ): RunResult {
   const recording = { events, endedAt: events.at(-1)?.at ?? 0, details: {} }
   return resultOf(

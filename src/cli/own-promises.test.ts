@@ -1,6 +1,8 @@
+import { spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
 import { afterAll, expect, test } from '@jest/globals'
 import { ownPromises } from './own-promises.ts'
 
@@ -29,3 +31,17 @@ test.each([
   [`export default { invariants: [${mine}, ${mine}] }`, 'invariants[1]: there is a "mine" already'],
   ['export default {', 'cannot be loaded'],
 ])('%s is refused', async (text, why) => await expect(ownPromises(folderWith(text))).rejects.toThrow(why))
+
+test('every command that judges or counts knows them', () => {
+  const broken = `() => ({ kind: 'violated', violation: { says: 'It is not.', at: 0, events: [] } })`
+  const cwd = folderWith(`export default { invariants: [${mine}] }`)
+  const main = fileURLToPath(new URL('main.ts', import.meta.url))
+  const seatrial = (...args: readonly string[]): string =>
+    spawnSync(process.execPath, [main, ...args], { cwd, encoding: 'utf8', env: { ...process.env, NODE_OPTIONS: '' } })
+      .stdout
+  seatrial('hunt', '--seed', '1', '--runs', '2', '--updates', 'never', '--fleet', 'never', '--out', 'hunt')
+  expect(seatrial('merge', 'hunt')).toMatch(/^untried .*\bmine\b/m)
+  rmSync(join(cwd, 'hunt', 'result.json')) // as where it was killed
+  writeFileSync(join(cwd, 'seatrial.config.mjs'), `export default { invariants: [{ ...${mine}, judge: ${broken} }] }`)
+  expect(seatrial('report', 'hunt')).toContain('VIOLATED  It is not.')
+})

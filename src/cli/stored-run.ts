@@ -5,6 +5,7 @@ import { basename, dirname, join } from 'node:path'
 import type { Event } from '../history/event.ts'
 import type { Judgement } from '../invariants/verdict.ts'
 import { reference } from '../machine/reference.ts'
+import { runOf } from '../reporting/hunted.ts'
 import type { Schedule } from '../schedule/schedule.ts'
 import { UsageError } from './exit.ts'
 import { readHeader, readPartialHistory, readResult } from './files.ts'
@@ -36,7 +37,7 @@ export async function readRun(path: string): Promise<StoredRun | undefined> {
     const result = await readResult(file)
     // Before results named the module, the command that they show did.
     const platformPath = result.platformPath ?? / --platform (.+)$/.exec(result.replay)?.[1]
-    return { ...result, ...(platformPath === undefined ? {} : { platformPath }) }
+    return { ...runOf(result), ...(platformPath === undefined ? {} : { platformPath }) }
   }
   if (!startsAs(file, 'history')) return undefined
   const { header, schedule, events } = await readPartialHistory(file)

@@ -1,7 +1,7 @@
 // How long a run took, by its cluster's clock and by ours. A hunt shows one of its runs, and only the hunt was timed.
 
 import type { RunResult } from './result.ts'
-import { spell } from './time-words.ts'
+import { count, spell } from './time-words.ts'
 
 export interface Durations {
   /** Of the run that is shown, by the clock of its cluster. */
@@ -21,5 +21,9 @@ export function durationWords(result: RunResult): string {
   const { cluster, wall } = durationsOf(result)
   const how =
     wall === undefined ? '' : wall.of === 'run' ? ` in ${spell(wall.ms)}` : `, the hunt took ${spell(wall.ms)}`
-  return `${cluster} of cluster time${how}`
+  return `${cluster} of cluster time${how}${result.hunt?.ended === 'interrupted' ? ' until it was interrupted' : ''}`
 }
+
+/** What a hunt did to make its find small. */
+export const shrunkWords = ({ fromSteps, runs }: { readonly fromSteps: number; readonly runs: number }): string =>
+  runs === 0 ? 'not shrunk' : `shrunk from ${count(fromSteps, 'step')} in ${count(runs, 'run')}`

@@ -1,4 +1,5 @@
 import { expect, test } from '@jest/globals'
+import { formats } from './formats/index.ts'
 import { joinHunts, type Hunted, resultOfHunt } from './hunted.ts'
 import { parseResult, formatResult } from './result-codec.ts'
 import type { HuntShare, RunResult } from './result.ts'
@@ -57,6 +58,37 @@ test('a shard that came twice counts once, and the whole one in place of one tha
   const cut = hunted([share({ cut: [3] })], [held], 20)
   expect(joinHunts([cut, ...shards, ...shards])).toEqual(joinHunts(shards))
   expect(() => joinHunts([joinHunts(shards.slice(0, 2)), joinHunts(shards.slice(1))])).toThrow(HuntsOverlap)
+})
+
+test('what only a hunt has found that does not count is found all the same', () => {
+  const short = hunted([share({ of: 1, done: [1] })], [held], 1)
+  const long = hunted([share({ of: 1, cut: [1] })], [drains], 136)
+  expect(joinHunts([short, long]).hunt.finds).toMatchObject([{ fingerprint: 'drains', times: 3 }])
+})
+
+test('why the harness failed in one shard is told beside the find of another', () => {
+  const assumptions = [{ id: 'harness-sound', says: '', broken: { why: 'the world did not come up', events: [] } }]
+  const failed: RunResult = { ...held, judgement: { ...held.judgement, verdict: 'harness-fault', assumptions } }
+  const all = joinHunts([hunted([share({ cut: [1] })], [failed]), ...shards.slice(1)])
+  expect(all.hunt.missing).toEqual([expect.stringContaining('did not come up'), 'the end of shard 1/3 of seed 7'])
+  expect(joinHunts([all]).hunt.missing).toEqual(all.hunt.missing)
+})
+
+test('no report of a hunt says less than it knows', () => {
+  const said = (format: string, result: RunResult) =>
+    formats.find(({ id }) => id === format)!.render(result, { colour: false })
+  const partial = resultOfHunt(joinHunts([shards[1]!]))!
+  expect(said('html', partial)).not.toContain('no verdict below counts')
+  const { hunt } = shards[0]!
+  const aside = said('html', { ...held, hunt: { ...hunt, broken: { 'reboot-limit': 2 } } })
+  expect(aside).toContain('Broken: reboot-limit')
+  expect(aside).not.toContain('All others held')
+  const origin = { seed: 7, run: 1, shrunk: { fromSteps: 18, runs: 0, ms: 0 } }
+  for (const format of ['terminal', 'markdown']) {
+    expect(said(format, { ...violated, origin, hunt: { ...hunt, ended: 'interrupted' } })).toMatch(
+      /until it was interrupted.*not shrunk/,
+    )
+  }
 })
 
 test('what is missing is said, and is never green', () => {

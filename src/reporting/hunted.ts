@@ -25,15 +25,18 @@ const WHOLE = 'hunt-whole'
 export function joinHunts(hunts: readonly Hunted[], lost: readonly string[] = []): Hunted {
   const { counted, shares } = joinShares(hunts)
   const all = counted.flatMap(({ runs: each }) => each)
-  const bugs = eachBug(all)
+  // a hunt that does not count may have gone further than the one that stands for it
+  const known = new Set(all.map(({ origin }) => origin?.fingerprint))
+  const others = hunts.flatMap(({ runs: each }) => each).filter(({ origin }) => !known.has(origin?.fingerprint))
+  const bugs = eachBug([...all, ...others])
   const runs = bugs.length > 0 ? bugs : all.toSorted(byWorth).slice(0, 1)
   const sum = (of: (hunt: HuntSummary) => number): number => counted.reduce((total, { hunt }) => total + of(hunt), 0)
   const lostBefore = counted.flatMap(({ hunt }) => {
-    const known = missingOf(hunt.shares ?? [])
-    return (hunt.missing ?? []).filter((what) => !known.includes(what))
+    const ofShares = missingOf(hunt.shares ?? [])
+    return (hunt.missing ?? []).filter((what) => !ofShares.includes(what))
   })
   const broken = counts(counted.map(({ hunt }) => hunt.broken ?? {}))
-  const missing = [...new Set([...lost, ...lostBefore, ...missingOf(shares)])]
+  const missing = [...new Set([...lost, ...lostBefore, ...counted.flatMap(failuresIn), ...missingOf(shares)])]
   return {
     runs,
     hunt: {
@@ -54,6 +57,13 @@ export function joinHunts(hunts: readonly Hunted[], lost: readonly string[] = []
     },
   }
 }
+
+/** Why the harness failed, which would be lost with a run that is not shown. */
+const failuresIn = ({ hunt, runs }: Hunted): readonly string[] =>
+  runs.flatMap(({ judgement, origin }) => {
+    const why = judgement.assumptions.find(({ broken }) => broken)?.broken?.why
+    return why === undefined ? [] : [`a run of seed ${origin?.seed ?? hunt.seed}, in which the harness failed (${why})`]
+  })
 
 /** Each find in brief. Runs that found nothing are left out. */
 export const findsOf = (runs: readonly RunResult[]): readonly Find[] =>

@@ -17,6 +17,7 @@ import { writeHunt } from '../hunt-directory.ts'
 import { printJoined } from '../hunting/print.ts'
 import type { HuntJob } from '../hunting/thread.ts'
 import { Interrupt } from '../interrupt.ts'
+import { ownPromises } from '../own-promises.ts'
 import { runId, typed } from '../results.ts'
 import { openDirectory } from '../run-directory.ts'
 import { show, showFiles } from '../show.ts'
@@ -82,7 +83,7 @@ export async function leadCommand(job: HuntJob, options: LeadOptions): Promise<E
   })
   if (json) show(result, written, true)
   else {
-    printJoined(result, seen.judged)
+    printJoined(result, seen.judged, await ownPromises())
     showFiles(result, written)
   }
   if (failure !== undefined) {

@@ -12,6 +12,7 @@ import { readResult } from '../files.ts'
 import { OF_A_RUN, runAt } from '../run-files.ts'
 import { writeHunt } from '../hunt-directory.ts'
 import { printJoined } from '../hunting/print.ts'
+import { ownPromises } from '../own-promises.ts'
 import { statOf } from '../read-text.ts'
 import { runId } from '../results.ts'
 import { openDirectory } from '../run-directory.ts'
@@ -55,7 +56,7 @@ export async function mergeCommand(given: readonly string[], { out, json = false
     runs: joined.runs.map((run) => ({ ...run, id })),
   })
   if (json) return show(result, written, true)
-  printJoined(result, hunts.length)
+  printJoined(result, hunts.length, await ownPromises())
   showFiles(result, written)
   return exitOf(result.judgement.verdict)
 }

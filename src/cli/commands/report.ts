@@ -8,6 +8,7 @@ import { EXIT, type ExitCode, UsageError } from '../exit.ts'
 import { readKilled, readResult, writeText } from '../files.ts'
 import { render } from '../show.ts'
 import { judged } from '../judge-again.ts'
+import { ownPromises } from '../own-promises.ts'
 import { print } from '../terminal.ts'
 
 export interface ReportOptions {
@@ -36,7 +37,10 @@ export async function reportCommand(run: string, { format, out }: ReportOptions)
   const ids = formats.map(({ id }) => id)
   if (!ids.includes(format)) throw new UsageError(`there is no format "${format}", expected one of ${ids.join(', ')}`)
   const killed = await readKilled(run)
-  const text = render(killed ? judged(run, { ...killed, events: inOrder(killed) }) : await readResult(run), format)
+  const result = killed
+    ? judged(run, { ...killed, events: inOrder(killed) }, await ownPromises())
+    : await readResult(run)
+  const text = render(result, format)
   if (out === undefined) print(text.trimEnd())
   else await writeText(out, text)
   return EXIT.holds

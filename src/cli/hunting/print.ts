@@ -51,13 +51,13 @@ export function printHunt(
 }
 
 /** The same of several hunts that were joined. */
-export function printJoined(result: RunResult, hunts: number): void {
+export function printJoined(result: RunResult, hunts: number, own: OwnPromises): void {
   const { hunt, judgement } = result
   if (!hunt) return
   const tally = { ...hunt, judged: hunt.judged ?? {}, waiting: hunt.waiting ?? 0 }
   print(`${paint.dim('joined')}   ${count(hunts, 'hunt')}`)
   for (const what of hunt.missing ?? []) print(`${paint.red('missing')}  ${printableLine(what)}`)
-  if (judgement.verdict === 'holds') return printHeld(tally, '')
+  if (judgement.verdict === 'holds') return printHeld(tally, '', own)
   print(render(result, 'terminal').trimEnd())
   print(`${paint.dim('hunted')}   ${describe(tally)}`)
 }
@@ -70,7 +70,7 @@ const whyQuiet = (quiet: HuntJob['quiet']): string =>
     ? `${count(quiet.patience, 'schedule')} in a row showed nothing new`
     : 'as many schedules again showed no other bug; --all hunts on until its time is up'
 
-function printHeld(tally: HuntTally, until: string, own: OwnPromises = {}): void {
+function printHeld(tally: HuntTally, until: string, own: OwnPromises): void {
   const promises = [...invariants, ...(own.invariants ?? [])]
   const situations = [...goals, ...(own.goals ?? [])]
   print(`${paint.green('held')}     ${describe(tally)}${until}`)

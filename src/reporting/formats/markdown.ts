@@ -2,7 +2,7 @@
 // command that shows it again. What held is a number.
 
 import { chosenSteps, gapWords } from '../chosen-steps.ts'
-import { durationWords } from '../durations.ts'
+import { durationWords, shrunkWords } from '../durations.ts'
 import { describeEvent } from '../event-words.ts'
 import { headline, VERDICT_SIGNS, VERDICT_WORDS } from '../headline.ts'
 import { casesWords, heldIn, NOTHING } from '../judged.ts'
@@ -57,7 +57,7 @@ function opening(result: RunResult): readonly string[] {
     count(played.topology.machines.length, 'machine'),
     `seed ${played.seed}`,
     durationWords(result),
-    ...(shrunk ? [`shrunk from ${count(shrunk.fromSteps, 'step')} in ${count(shrunk.runs, 'run')}`] : []),
+    ...(shrunk ? [shrunkWords(shrunk)] : []),
   ]
   return [`## ${verdict}: ${plain(headline(result))}`, '', what.join(' · ')]
 }

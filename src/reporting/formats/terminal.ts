@@ -2,7 +2,7 @@
 
 import { createColors } from 'picocolors'
 import { chosenSteps, gapWords } from '../chosen-steps.ts'
-import { durationWords } from '../durations.ts'
+import { durationWords, shrunkWords } from '../durations.ts'
 import { describeEvent } from '../event-words.ts'
 import { headline, VERDICT_SIGNS, VERDICT_WORDS } from '../headline.ts'
 import { casesWords, heldIn, NOTHING } from '../judged.ts'
@@ -62,7 +62,7 @@ function opening(result: RunResult, colours: Colours): readonly string[] {
     count(schedule.topology.machines.length, 'machine'),
     `seed ${schedule.seed}`,
     durationWords(result),
-    ...(shrunk ? [`shrunk from ${count(shrunk.fromSteps, 'step')} in ${count(shrunk.runs, 'run')}`] : []),
+    ...(shrunk ? [shrunkWords(shrunk)] : []),
   ]
   return [`${colours.bold(tint(sign))}  ${colours.bold(headline(result))}`, colours.dim(what.join(' · '))]
 }

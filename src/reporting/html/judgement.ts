@@ -62,7 +62,7 @@ export function verdictSection(result: RunResult): VNode {
     'section',
     {},
     el('h2', {}, 'Promises'),
-    broken.length > 0
+    result.judgement.verdict === 'harness-fault'
       ? el('p', {}, 'An assumption of the trial is broken, so no verdict below counts for or against the cluster.')
       : null,
     told.length + held.length === 0 ? el('p', { class: 'muted' }, 'Nothing was judged.') : null,

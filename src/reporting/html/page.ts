@@ -164,5 +164,5 @@ function facts(result: RunResult): VNode {
 /** A hunt that held shows one of its runs, and says which. */
 const aboutSchedule = ({ schedule, hunt, judgement }: RunResult): string | undefined =>
   hunt && judgement.verdict === 'holds'
-    ? 'One of the schedules of the hunt: the run that met the most goals. All others held too.'
+    ? `One of the schedules of the hunt: the run that met the most goals.${hunt.broken || hunt.undecided > 0 ? '' : ' All others held too.'}`
     : schedule.about

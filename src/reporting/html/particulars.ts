@@ -57,6 +57,7 @@ export function huntSection({ hunt, judgement }: RunResult): VNode | null {
   if (!hunt) return null
   const goalIds = [...new Set([...judgement.goals.map((goal) => goal.id), ...Object.keys(hunt.goals)])]
   const says = new Map(judgement.goals.map((goal) => [goal.id, goal.says]))
+  const broken = [...new Set([...hunt.violated, ...Object.keys(hunt.broken ?? {})])]
   const steps = Object.entries(hunt.steps).sort(([a, x], [b, y]) => y - x || (a < b ? -1 : 1))
   return el(
     'section',
@@ -66,8 +67,9 @@ export function huntSection({ hunt, judgement }: RunResult): VNode | null {
       'p',
       {},
       `${count(hunt.runs, 'schedule')} of seed ${hunt.seed} in ${spell(hunt.ms)}, which is ${spell(hunt.virtualMs)} of cluster time. `,
-      hunt.violated.length === 0 ? 'No promise was broken' : `Broken: ${hunt.violated.join(', ')}`,
+      broken.length === 0 ? 'No promise was broken' : `Broken: ${broken.join(', ')}`,
       hunt.undecided === 0 ? '.' : `; ${count(hunt.undecided, 'run')} undecided.`,
+      hunt.ended === 'interrupted' ? ' The hunt was interrupted.' : null,
     ),
     el('h3', {}, 'Steps applied'),
     el(
