@@ -59,7 +59,7 @@ export function chaosOptions(command: Command, { some, positive, whole }: Number
     .option('--dry-run', 'show the containers and the plan, and do nothing')
     .addHelpText(
       'after',
-      `\nValues of faults:\n${values.join('\n')}\n\nLike: chaos --label app=shop --check 'curl -fsS localhost:8080'`,
+      `\nValues of faults:\n${values.join('\n')}\n\nLike: chaos --label app=shop --check 'curl -fsS -m 2 localhost:8080'`,
     )
 }
 

@@ -45,8 +45,12 @@ test('a slot is granted only while the check ends with 0, and given back at any 
 test.each([
   ['exit 3', 'the check ended with 3'],
   ['exec sleep 60', 'the check did not end in time'],
+  ["trap 'exit 0' TERM; sleep 60 & wait", 'the check did not end in time'],
+  ["trap '' TERM; sleep 600", 'the check did not end in time'],
   ['true', null],
+  ['head -c 2000000 /dev/zero', null],
 ])('%j: %j', async (command, why) => {
-  const answered = new Promise((answer) => checkPort(command, () => {}, 300)(null, { answer, open: true }))
+  const withinMs = why?.includes('in time') ? 300 : undefined
+  const answered = new Promise((answer) => checkPort(command, () => {}, withinMs)(null, { answer, open: true }))
   expect(await answered).toBe(why)
 })

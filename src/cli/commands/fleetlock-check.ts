@@ -1,8 +1,8 @@
 // Runs an operator's own check: reboots are held back while it fails.
 
-import { exec, type ExecException } from 'node:child_process'
 import { printableLine } from '../../reporting/printable.ts'
 import type { Port } from '../../runtime/host.ts'
+import { type Checked, hasPassed, runCheck } from '../run-check.ts'
 
 /** A client of FleetLock waits for its answer about as long. */
 const WITHIN_MS = 20_000
@@ -25,18 +25,21 @@ export function checkPort(command: string, say: (line: string) => void, withinMs
     }
   }
   return (_, reply) => {
-    const child = exec(command, { timeout: withinMs, windowsHide: true }, (error, stdout, stderr) => {
-      const why = error === null ? null : reasonOf(error, `${stdout}\n${stderr}`)
+    const unwanted = new AbortController()
+    reply.dropped = () => unwanted.abort()
+    void runCheck(command, withinMs, unwanted.signal).then((checked) => {
+      if (unwanted.signal.aborted) return
+      const why = hasPassed(checked) ? null : reasonOf(checked)
       note(why)
       if (reply.open) reply.answer(why)
     })
-    child.stdin?.end()
   }
 }
 
 /** What the check printed first, or else how it ended. */
-function reasonOf({ code, killed }: ExecException, printed: string): string {
-  if (killed === true) return 'the check did not end in time'
-  const [line] = printed.split('\n').flatMap((text) => text.trim() || [])
-  return line === undefined ? `the check ended with ${code}` : printableLine(line).slice(0, LONGEST)
+function reasonOf({ ended, stdout, stderr }: Checked): string {
+  if (ended === 'late') return 'the check did not end in time'
+  const [line] = `${stdout}\n${stderr}`.split('\n').flatMap((text) => text.trim() || [])
+  if (line !== undefined) return printableLine(line).slice(0, LONGEST)
+  return `the check ended with ${'code' in ended ? ended.code : ended.signal}`
 }

@@ -1,5 +1,6 @@
 import { describe, expect, test } from '@jest/globals'
 import { CannotDo, type ContainerFault, type ContainerHands } from '../contract.ts'
+import type { Clock } from '../workload/workload.ts'
 import { conduct, type Told } from './conduct.ts'
 import { readKinds, type Wanted } from './kinds.ts'
 import { drawPlan, type Step } from './plan.ts'
@@ -49,7 +50,7 @@ describe('what is done', () => {
 
   /** Plays two hangs on a clock that costs nothing. */
   async function play(
-    check: Check | undefined,
+    check: ((signal: AbortSignal, clock: Clock) => ReturnType<Check>) | undefined,
     { graceMs = 0, refuse = false, stuck = false, dies = false, beginsInMs = 0, ctrlCAt = Infinity } = {},
   ) {
     let nowMs = 0
@@ -84,7 +85,7 @@ describe('what is done', () => {
     }
     const around = {
       hands,
-      check,
+      check: check && ((signal: AbortSignal) => check(signal, clock)),
       graceMs,
       atMost: 1,
       clock,
@@ -134,6 +135,20 @@ describe('what is done', () => {
   ])('%s: %s', async (verdict, _, check, options, told) => {
     const atOnce = told.includes('began') ? 1 : 0
     expect(await play(check, options)).toMatchObject({ verdict, mended: true, atOnce, told })
+  })
+
+  test.each([
+    ['waits through a hang', [0, 0, 9], 0, 'holds', /never failed, but waited up to 9 s/],
+    ['fails, and then waits beyond its grace', [0, 0, -1, 8], 3_000, 'violated', /held again only after 10 s/],
+    ['is under way at the end, and fails', [...Array<number>(35).fill(0), -15], 0, 'violated', /timed out/],
+  ])('a check that %s', async (_, seconds, graceMs, verdict, why) => {
+    const left = [...seconds] // how long each takes; below 0: it fails
+    const check = async (signal: AbortSignal, clock: Clock) => {
+      const next = left.shift() ?? 0
+      if (next !== 0) await clock.sleep(Math.abs(next) * 1_000, signal)
+      return next < 0 ? 'timed out' : undefined
+    }
+    expect(await play(check, { graceMs })).toMatchObject({ verdict, why: expect.stringMatching(why), mended: true })
   })
 
   test.each([{ stuck: true }, { dies: true }])('what is not as it was ends it: %j', async (how) => {

@@ -36,6 +36,7 @@ export interface Around {
 /** Everything is mended when it returns or throws, but for what it has told to be stuck. */
 export async function conduct(plan: readonly Step[], around: Around): Promise<Outcome> {
   const { check, signal } = around
+  const askedAt = around.clock.now()
   const before = await check?.(signal)
   const nothing = { faults: 0, checks: check ? 1 : 0 }
   if (signal.aborted) return { verdict: 'interrupted', why: 'nothing was done', ...nothing }
@@ -44,7 +45,7 @@ export async function conduct(plan: readonly Step[], around: Around): Promise<Ou
   }
   const start = around.clock.now()
   const clock: Clock = { now: () => around.clock.now() - start, sleep: (ms, until) => around.clock.sleep(ms, until) }
-  const watch = new Watch({ ...around, clock })
+  const watch = new Watch({ ...around, clock }, start - askedAt)
   const stop = new AbortController()
   const storm = new Storm({ ...around, clock }, stop)
   const watching = watch.until(storm.until).then((says) => {
@@ -67,6 +68,13 @@ export async function conduct(plan: readonly Step[], around: Around): Promise<Ou
   if (after !== undefined) return outcome('violated', `the check fails now that all is mended: ${after}`)
   if (storm.faults === 0) return outcome('undecided', 'none of these faults was possible')
   if (!check) return outcome('undecided', 'there was no --check to hold')
-  if (watch.longestMs === 0) return outcome('holds', 'the check held all the time')
-  return outcome('holds', `the check never failed for longer than ${Math.ceil(watch.longestMs / 1_000)} s`)
+  return outcome('holds', howItHeld(watch))
+}
+
+function howItHeld({ longestMs, slowestMs }: Watch): string {
+  const seconds = (ms: number): string => `${Math.ceil(ms / 1_000)} s`
+  if (longestMs === 0 && slowestMs === 0) return 'the check held all the time'
+  const failed = `the check never failed${longestMs === 0 ? '' : ` for longer than ${seconds(longestMs)}`}`
+  if (slowestMs === 0) return failed
+  return `${failed}, but waited up to ${seconds(slowestMs)} for its answer: give it a time limit if that is too long`
 }
