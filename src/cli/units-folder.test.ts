@@ -63,6 +63,20 @@ describe('a folder of units', () => {
     ])
   })
 
+  test('says what of a unit fleet passes over', async () => {
+    await put({
+      'a.service': `${APP}[X-Fleet]\nConflict=b.service\nMachineMetadata=role:db\n`,
+      'a.service.d/10-more.conf': APP,
+      'b.service': `${APP}[X-fleet]\nGlobal=true\n`,
+    })
+    expect(readUnits(folder)).toHaveLength(2)
+    expect(warned.trim().split('\n')).toEqual(
+      ['"Conflict"', 'role:db requires nothing', 'b.service: [X-fleet]', '10-more.conf: fleet takes no drop-ins'].map(
+        (text) => expect.stringContaining(text),
+      ),
+    )
+  })
+
   test('may be a single file', async () => {
     await put({ 'db.service': APP })
     expect(readUnits(join(folder, 'db.service'))).toEqual([{ name: 'db.service', text: APP }])

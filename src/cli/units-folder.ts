@@ -2,7 +2,7 @@
 // unit. What is left out is said, with the reason.
 
 import { readdirSync, statSync } from 'node:fs'
-import { basename, join, relative } from 'node:path'
+import { basename, dirname, join, relative } from 'node:path'
 import type { DrawnUnit } from '../actions/units-arbitrary.ts'
 import { findingsOf } from '../fleet/ctl/check.ts'
 import { isRecognised } from '../fleet/unit-file/names.ts'
@@ -32,10 +32,13 @@ export function readUnits(path: string): readonly DrawnUnit[] {
     const read = unitIn(file)
     const same = units.get(name)
     if ('why' in read) leaveOut(file, read.why)
-    else if (same === undefined) units.set(name, { name, text: read.text, file })
-    else if (same.text !== read.text) leaveOut(file, `${same.file} has the same name, and another text`)
+    else if (same === undefined) {
+      units.set(name, { name, text: read.text, file })
+      for (const doubt of read.doubts) leaveOut(file, doubt)
+    } else if (same.text !== read.text) leaveOut(file, `${same.file} has the same name, and another text`)
   }
-  const others = found.filter((each) => !isRecognised(each)).map((each) => relative(path, each))
+  for (const file of found.filter(isDropIn)) leaveOut(file, 'fleet takes no drop-ins, so its unit runs without it')
+  const others = found.filter((each) => !isRecognised(each) && !isDropIn(each)).map((each) => relative(path, each))
   if (units.size === 0) {
     const has = found.length === 0 ? 'is empty' : `has no valid unit file among its ${found.length}`
     throw new UsageError(`${path}: ${has}, expected some like my-app@.service`)
@@ -46,6 +49,9 @@ export function readUnits(path: string): readonly DrawnUnit[] {
   }
   return [...units.values()].map(({ name, text }) => ({ name, text }))
 }
+
+const isDropIn = (file: string): boolean =>
+  file.endsWith('.conf') && dirname(file).endsWith('.d') && isRecognised(dirname(file).slice(0, -'.d'.length))
 
 /** In an order that does not hang on the file system. A link to a folder is not followed: it could lead round in circles. */
 function filesIn(path: string): readonly string[] {
@@ -65,12 +71,19 @@ function filesIn(path: string): readonly string[] {
   }
 }
 
-function unitIn(file: string): { readonly text: string } | { readonly why: string } {
+/** @returns `doubts`: what of it fleet passes over */
+function unitIn(
+  file: string,
+): { readonly text: string; readonly doubts: readonly string[] } | { readonly why: string } {
   try {
     const text = readText(file)
-    const findings = findingsOf(basename(file), parseTypedUnitFile(text))
+    const options = parseTypedUnitFile(text)
+    const findings = findingsOf(basename(file), options)
     const problem = findings.find(({ kind }) => kind === 'problem')
-    return problem === undefined ? { text } : { why: problem.text }
+    if (problem) return { why: problem.text }
+    const misspelt = options.find(({ section }) => section !== 'X-Fleet' && /^x?[-_ ]?fleet$/i.test(section))
+    const ofSection = misspelt ? [`[${misspelt.section}], since fleet reads [X-Fleet] alone`] : []
+    return { text, doubts: [...findings.map((finding) => finding.text), ...ofSection] }
   } catch (error) {
     if (error instanceof UsageError) return { why: error.message.replace(`${file}: `, '') }
     if (error instanceof UnitFileInvalid) return { why: error.message }

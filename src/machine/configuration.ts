@@ -10,7 +10,7 @@ import { isServer } from '../updates/engine/update-conf.ts'
 import { isOfZincati } from './conf/kind.ts'
 import { variable, WINDOW_KEYS } from './conf/locksmithd.ts'
 import { type ConfProblem, problemAt, readUpdateConf } from './conf/update-conf.ts'
-import { configuredByZincati } from './conf/zincati-machine.ts'
+import { configuredByZincati, ZINCATI_PATH } from './conf/zincati-machine.ts'
 import { remarksOn } from './configuration-remarks.ts'
 import type { MachineSpec } from './topology.ts'
 import { windowProblem } from './window.ts'
@@ -33,7 +33,7 @@ export interface Configured {
 /** What a machine with this file goes by; null: it has none. */
 export function configured(spec: MachineSpec, text: string | null): Configured {
   if (text === null) return { spec, problems: [] }
-  if (isOfZincati(text)) return configuredByZincati(spec, text)
+  if (isOfZincati(text)) return configuredByZincati(spec, [{ name: ZINCATI_PATH, text }])
   const read = readUpdateConf([{ name: CONF_PATH, text }])
   const { conf, environment, lines } = read
   const found = [...read.problems]

@@ -58,9 +58,9 @@ export function parseTimes(text: string): readonly Times[] {
 /** `Mon`, `Mon-Fri`, or `Fri-Mon` over the end of the week. */
 function daysIn(text: string): readonly string[] {
   if (text === '') return []
-  const [first = '', last = first] = text.split('-')
+  const [first = '', last = first, ...more] = text.split('-')
   const [from, to] = [placeOf(first), placeOf(last)]
-  if (from < 0 || to < 0) return [text]
+  if (from < 0 || to < 0 || more.length > 0) return [text]
   const count = ((to - from + DAYS.length) % DAYS.length) + 1
   return Array.from({ length: count }, (_, index) => (DAYS[(from + index) % DAYS.length] ?? '').slice(0, 3))
 }

@@ -8,15 +8,16 @@ export interface ClusterText {
   /** Empty: at any time. */
   readonly window: string
   readonly boot: string
-  readonly channel?: string
+  /** False: the machines do not update. */
+  readonly channel?: string | false
   readonly strategy?: Strategy
   readonly timeZone?: string
 }
 
 export function clusterText({ members, workers, window, boot, channel, strategy, timeZone }: ClusterText): string {
   /** A line that is in force, or one that shows how it would be. */
-  const field = (name: string, value: string | undefined, example: string, says: string): string => {
-    const line = value ? `${name}: ${JSON.stringify(value)}` : `# ${name}: ${example}`
+  const field = (name: string, value: string | false | undefined, example: string, says: string): string => {
+    const line = value || value === false ? `${name}: ${JSON.stringify(value)}` : `# ${name}: ${example}`
     return `    ${line.padEnd(34)} # ${says}`
   }
   return `# yaml-language-server: $schema=./node_modules/seatrial/schemas/cluster.json

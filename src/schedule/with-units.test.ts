@@ -31,6 +31,11 @@ test('units are started at the beginning, two instances of a template', () => {
   expect(withUnits(schedule([]), [DB])?.steps[0]?.when).toEqual({ at: 0 })
 })
 
+test('or those that have files of their own', () => {
+  const steps = withUnits(schedule([]), [WEB, { ...WEB, name: 'web@80.service' }])?.steps
+  expect(steps).toMatchObject([{ unit: 'web@80.service' }])
+})
+
 test('or those instances that the schedule names', () =>
   expect(started([{ when: at, do: 'stop-unit', machine: 'm0', unit: 'web@blue.service' }])).toEqual([
     'start-unit web@blue.service their web',

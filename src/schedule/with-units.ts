@@ -5,7 +5,7 @@ import type { DrawnUnit } from '../actions/units-arbitrary.ts'
 import { firstFleetOf } from '../machine/topology.ts'
 import type { Schedule, Step } from './schedule.ts'
 
-/** Where no step names an instance of a template, it has these many. */
+/** Where no step and no file names an instance of a template, it has these many. */
 const INSTANCES = 2
 
 /**
@@ -26,7 +26,10 @@ export function withUnits(schedule: Schedule, files: readonly DrawnUnit[]): Sche
   const started = files.flatMap((file) => {
     if (templateOf(file.name) !== file.name) return [file]
     const own = [...named].filter((unit) => unit !== file.name && templateOf(unit) === file.name)
-    return own.length === 0 ? instancesOf([file], INSTANCES) : own.map((name) => ({ name, text: file.text }))
+    const hasInstances = files.some(({ name }) => name !== file.name && templateOf(name) === file.name)
+    return own.length === 0 && !hasInstances
+      ? instancesOf([file], INSTANCES)
+      : own.map((name) => ({ name, text: file.text }))
   })
   const starts = started
     .filter(({ name }) => !brought.has(name))

@@ -28,6 +28,7 @@ test('the file that it writes is a cluster, and is not replaced by accident', as
   expect(tuning.bootMs).toBe(60_000)
   await expect(init('--out', at('a.yaml'))).rejects.toThrow('--force replaces it')
   await expect(init('--out', at('a.json'))).rejects.toThrow('expected a name that ends in .yaml')
+  await expect(init('--window', 'Mon-Wed-Fri 04:00 1h', '--out', at('b.yaml'))).rejects.toThrow('Mon-Wed-Fri')
   await expect(init('--window', 'never', '--out', at('b.yaml'))).rejects.toThrow('expected a start and a length')
 })
 
@@ -42,6 +43,31 @@ test('it takes over what a machine is configured with, however the file was save
     window: { start: 'Thu 23:00', length: '1h' },
   })
 })
+
+const PERIODIC = '[[updates.periodic.window]]\ndays = ["Sat"]\nstart_time = "22:30"\nlength_minutes = 60\n'
+
+async function machineOf(ending: string, texts: readonly string[]) {
+  for (const [index, text] of texts.entries()) writeFileSync(at(`${index}-${ending}`), text)
+  await init(...texts.map((_, index) => at(`${index}-${ending}`)), '--out', at('laid.yaml'), '--force')
+  return (await readSetting(at('laid.yaml'))).topology.machines.at(-1)
+}
+
+test('several files are laid over each other, as the daemons do', async () => {
+  const zincati = ['[updates]\nstrategy = "periodic"\n', PERIODIC, '[updates.periodic]\ntime_zone = "Europe/Berlin"\n']
+  expect(await machineOf('z.toml', zincati)).toMatchObject({
+    window: { start: 'Sat 22:30' },
+    timeZone: 'Europe/Berlin',
+  })
+  const window = 'REBOOT_WINDOW_START=04:00:00\nREBOOT_WINDOW_LENGTH=1h\nREBOOT_WINDOW_TIMEZONE=Europe/Berlin\n'
+  const machine = await machineOf('update.conf', ['REBOOT_STRATEGY=etcd-lock\n', `SERVER=disabled\n${window}`])
+  expect(machine).toMatchObject({ strategy: 'etcd-lock', window: { start: '04:00' }, timeZone: 'Europe/Berlin' })
+  expect(machine?.channel).toBeUndefined()
+})
+
+test.each(['REBOOT_WINDOW_START=04:00\n', 'REBOOT_WINDOW_START=Mon-Fri 04:00\nREBOOT_WINDOW_LENGTH=1h\n'])(
+  'a machine that would never reboot makes no sound cluster: %j',
+  async (text) => await expect(machineOf('update.conf', [text])).rejects.toThrow(/never reboots.*check-config/),
+)
 
 test('YAML as editors save it, and what is wrong with it by its line', async () => {
   const text = readFileSync(at('a.yaml'), 'utf8')

@@ -4,19 +4,15 @@
 import { existsSync } from 'node:fs'
 import { createInterface } from 'node:readline/promises'
 import { type Command, InvalidArgumentError, Option } from 'commander'
-import { confKind } from '../../machine/conf/kind.ts'
-import { type ConfProblem, readUpdateConf } from '../../machine/conf/update-conf.ts'
-import { configuredByZincati } from '../../machine/conf/zincati-machine.ts'
-import type { MachineSpec } from '../../machine/topology.ts'
-import { timesText } from '../../machine/window-times.ts'
 import { type ClusterText, clusterText } from '../../schedule/cluster-text.ts'
 import { problemOf } from '../../schedule/cluster-file.ts'
 import { durationIn } from '../../schedule/duration-text.ts'
 import { EXIT, type ExitCode, UsageError } from '../exit.ts'
 import { writeText } from '../files.ts'
-import { readText, statOf } from '../read-text.ts'
+import { statOf } from '../read-text.ts'
 import { print } from '../terminal.ts'
 import { isYaml } from '../yaml.ts'
+import { configuredBy } from './init-config.ts'
 
 const CLUSTER_FILE = 'seatrial.yaml'
 const WORKLOAD_FOLDER = 'workload'
@@ -65,8 +61,7 @@ export async function initCommand(configs: readonly string[], options: InitOptio
     throw new UsageError(`--out ${out}: the file is YAML, expected a name that ends in .yaml`)
   }
   if (existsSync(out) && !force) throw new UsageError(`${out} is there already: --force replaces it`)
-  const found = configs.reduce<Partial<ClusterText>>((known, path) => ({ ...known, ...configuredBy(path) }), {})
-  const known = { ...found, ...given }
+  const known = { ...configuredBy(configs), ...given }
   const isAsking = process.stdin.isTTY && process.stdout.isTTY && Object.keys(known).length === 0
   const answers = isAsking ? await asked() : {}
   const usual = Object.fromEntries(QUESTIONS.map(({ name, usual: text }) => [name, text]))
@@ -104,38 +99,4 @@ async function asked(): Promise<Partial<ClusterText>> {
     }
   }
   return answers
-}
-
-/** What a machine's own configuration says of it. */
-function configuredBy(path: string): Partial<ClusterText> {
-  const file = { name: path, text: readText(path) }
-  switch (confKind(file)) {
-    case 'update.conf': {
-      const { conf, problems } = readUpdateConf([file])
-      refuseWrong(path, problems)
-      const { group, strategy, windowStart, windowLength } = conf
-      return {
-        channel: group.trim(),
-        strategy,
-        ...(windowStart && windowLength && { window: `${windowStart} ${windowLength}` }),
-      }
-    }
-    case 'zincati': {
-      const machine: MachineSpec = { id: 'm0', roles: ['worker'], group: 'app', strategy: 'reboot' }
-      const { spec, problems } = configuredByZincati(machine, file.text)
-      refuseWrong(path, problems)
-      const { strategy, window } = spec
-      return {
-        strategy,
-        ...(window && { window: timesText(window) }),
-        ...(window?.zone !== undefined && { timeZone: window.zone }),
-      }
-    }
-    default:
-      throw new UsageError(`${path}: expected an update.conf or a TOML file of zincati`)
-  }
-}
-
-function refuseWrong(path: string, [problem]: readonly ConfProblem[]): void {
-  if (problem) throw new UsageError(`${path}: line ${problem.line} ${problem.says}; seatrial check-config says more`)
 }

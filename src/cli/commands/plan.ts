@@ -11,10 +11,13 @@ import { problemOf } from '../../schedule/cluster-file.ts'
 import { durationIn } from '../../schedule/duration-text.ts'
 import { fleetTimes } from '../../schedule/fleet-arbitrary.ts'
 import { pacedFor } from '../../schedule/own-times.ts'
+import { channelSlips } from '../../schedule/slips.ts'
+import { CHANNEL_ORDER } from '../../updates/rollout/catalogue.ts'
 import { EXIT, type ExitCode, UsageError } from '../exit.ts'
 import { Interrupt } from '../interrupt.ts'
 import { printPlan } from '../plan-words.ts'
 import { progress } from '../progress.ts'
+import { refuse } from '../slips.ts'
 import { print } from '../terminal.ts'
 import { clusterOf } from '../topologies.ts'
 import { PlanThreads } from './plan-threads.ts'
@@ -98,6 +101,7 @@ async function settingOf(given: string | undefined, { members, workers, window, 
     )
   }
   const { topology, tuning: own } = given === undefined ? clusterWith(members, workers, window) : await clusterOf(given)
+  refuse(given ?? '', channelSlips(topology, CHANNEL_ORDER))
   const realistic = hasUpdates(topology) ? REALISTIC_UPDATES : REALISTIC
   const paced = own ? pacedFor(own, realistic) : realistic
   const tuning = hasFleet(topology) ? fleetTimes(paced) : paced

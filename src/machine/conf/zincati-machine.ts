@@ -1,12 +1,14 @@
-// A machine of a trial that goes by a file of zincati.
+// A machine of a trial that goes by files of zincati.
 
+import type { ConfFile } from '../../updates/engine/update-conf-text.ts'
 import type { MachineSpec, WindowSpec } from '../topology.ts'
 import { windowWith } from '../window-times.ts'
 import { checkZincati } from './check-zincati.ts'
 import type { ConfProblem } from './update-conf.ts'
 import { readZincati, type ZincatiConf } from './zincati.ts'
 
-const PATH = '/etc/zincati/config.d/55-updates.toml'
+/** Where a machine of a trial has its one. */
+export const ZINCATI_PATH = '/etc/zincati/config.d/55-updates.toml'
 
 export interface ByZincati {
   readonly spec: MachineSpec
@@ -14,16 +16,17 @@ export interface ByZincati {
   readonly remarks?: readonly string[]
 }
 
-export function configuredByZincati(spec: MachineSpec, text: string): ByZincati {
-  const file = { name: PATH, text }
-  const [conf, checked] = [readZincati([file]), checkZincati([file])]
+/** @param files the least important first */
+export function configuredByZincati(spec: MachineSpec, files: readonly ConfFile[]): ByZincati {
+  const [conf, checked] = [readZincati(files), checkZincati(files)]
   const value = (name: string): string | undefined => conf.settings.findLast((setting) => setting.name === name)?.text
   const strategy = value('updates.strategy') ?? 'immediate'
   const window = strategy === 'periodic' ? windowOf(conf, value('updates.periodic.time_zone') ?? 'UTC') : undefined
-  const rows = text.split('\n')
+  const rowOf = (file: string, line: number): string =>
+    files.find(({ name }) => name === file)?.text.split('\n')[line - 1] ?? ''
   const problems = checked.remarks
     .filter(({ nature }) => nature === 'refused')
-    .map(({ line, says }) => ({ file: PATH, line, value: (rows[line - 1] ?? '').trim().slice(0, 200), says }))
+    .map(({ file, line, says }) => ({ file, line, value: rowOf(file, line).trim().slice(0, 200), says }))
   const remarks = checked.remarks.flatMap(({ line, says, nature }) => (nature ? [] : `line ${line} ${says}`))
   const server = strategy === 'fleet_lock' ? value('updates.fleet_lock.base_url') : undefined
   if (server !== undefined) remarks.unshift(`the FleetLock server of this trial stands for ${server}`)

@@ -1,0 +1,68 @@
+// What the files of a real machine say of it, for `seatrial init`. They are laid over each other as its daemons do.
+
+import { scannedStart } from '../../locksmith/window.ts'
+import { checkConfig, type KnownFile } from '../../machine/conf/check.ts'
+import { isFault } from '../../machine/conf/checked.ts'
+import { confKind } from '../../machine/conf/kind.ts'
+import type { Remark } from '../../machine/conf/remark.ts'
+import { readUpdateConf } from '../../machine/conf/update-conf.ts'
+import { configuredByZincati } from '../../machine/conf/zincati-machine.ts'
+import type { MachineSpec } from '../../machine/topology.ts'
+import { timesText } from '../../machine/window-times.ts'
+import { printableLine } from '../../reporting/printable.ts'
+import type { ClusterText } from '../../schedule/cluster-text.ts'
+import { isServer } from '../../updates/engine/update-conf.ts'
+import { UsageError } from '../exit.ts'
+import { readText } from '../read-text.ts'
+import { paint, warn } from '../terminal.ts'
+
+/**
+ * @param paths the least important first
+ * @throws UsageError where the machine would not go by them: its cluster would look sound, and is not
+ */
+export function configuredBy(paths: readonly string[]): Partial<ClusterText> {
+  const files = paths.map(fileAt)
+  const remarks = checkConfig(files).flatMap((checked) => checked.remarks.filter(isFault))
+  refuse(remarks.filter(({ nature }) => nature === 'refused'))
+  for (const remark of remarks) if (!remark.nature) warn(`${paint.yellow('mind')} ${printableLine(wordsOf(remark))}`)
+  const { 'update.conf': confs, zincati } = Object.groupBy(files, ({ kind }) => kind)
+  return { ...(confs && byUpdateConf(confs)), ...(zincati && byZincati(zincati)) }
+}
+
+function fileAt(path: string): KnownFile {
+  const file = { name: path, text: readText(path) }
+  const kind = confKind(file)
+  if (kind === 'update.conf' || kind === 'zincati') return { ...file, kind }
+  throw new UsageError(`${path}: expected an update.conf or a TOML file of zincati`)
+}
+
+function byUpdateConf(files: readonly KnownFile[]): Partial<ClusterText> {
+  const { conf, problems } = readUpdateConf(files)
+  refuse(problems)
+  const { group, server, strategy, windowStart, windowLength, windowTimeZone } = conf
+  return {
+    channel: isServer(server) && group.trim(),
+    strategy,
+    ...(windowStart && windowLength && { window: `${scannedStart(windowStart)} ${windowLength}` }),
+    ...(windowTimeZone && { timeZone: windowTimeZone }),
+  }
+}
+
+function byZincati(files: readonly KnownFile[]): Partial<ClusterText> {
+  const machine: MachineSpec = { id: 'm0', roles: ['worker'], group: 'app', strategy: 'reboot', channel: 'stable' }
+  const { strategy, window, channel } = configuredByZincati(machine, files).spec
+  return {
+    strategy,
+    ...(channel === undefined && { channel: false }),
+    ...(window && { window: timesText(window) }),
+    ...(window?.zone !== undefined && { timeZone: window.zone }),
+  }
+}
+
+type Said = Pick<Remark, 'file' | 'line' | 'says'>
+
+const wordsOf = ({ file, line, says }: Said): string => `${file}: ${line === 0 ? '' : `line ${line} `}${says}`
+
+function refuse([first]: readonly Said[]): void {
+  if (first) throw new UsageError(`${wordsOf(first)}; seatrial check-config says more`)
+}
