@@ -9,13 +9,15 @@ import type { Schedule } from '../schedule/schedule.ts'
 import { exitOf, type ExitCode } from './exit.ts'
 import { readHistory } from './files.ts'
 import { inRun } from './run-files.ts'
-import { ownPromises } from './own-promises.ts'
+import { ownPromises, refuseWithoutItsPromises } from './own-promises.ts'
 import { resultOf } from './results.ts'
 import { colour, print } from './terminal.ts'
 
 /** @param path a history, or a run's directory */
 export async function judgeAgain(path: string, options: { readonly json?: boolean }): Promise<ExitCode> {
-  const result = judged(path, await readHistory(inRun(path, 'history.jsonl')), await ownPromises())
+  const own = await ownPromises()
+  refuseWithoutItsPromises(inRun(path, 'result.json'), own)
+  const result = judged(path, await readHistory(inRun(path, 'history.jsonl')), own)
   if (options.json === true) print(escapedInJson(JSON.stringify(result.judgement, null, 2)))
   else print(terminalFormat.render(result, { colour }).trimEnd())
   return exitOf(result.judgement.verdict)

@@ -29,19 +29,25 @@ test.each([
   ['export default { promises: [] }', 'promises is unknown'],
   ["export default { invariants: [{ id: 'mine' }] }", 'invariants[0] has no promise'],
   [`export default { invariants: [${mine}, ${mine}] }`, 'invariants[1]: there is a "mine" already'],
+  [`export default { invariants: ${mine} }`, 'invariants is no list'],
   ['export default {', 'cannot be loaded'],
 ])('%s is refused', async (text, why) => await expect(ownPromises(folderWith(text))).rejects.toThrow(why))
 
 test('every command that judges or counts knows them', () => {
   const broken = `() => ({ kind: 'violated', violation: { says: 'It is not.', at: 0, events: [] } })`
-  const cwd = folderWith(`export default { invariants: [${mine}] }`)
+  const cwd = folderWith(`export default { invariants: [{ ...${mine}, helper() {} }] }`)
   const main = fileURLToPath(new URL('main.ts', import.meta.url))
+  const env = { ...process.env, NODE_OPTIONS: '' }
   const seatrial = (...args: readonly string[]): string =>
-    spawnSync(process.execPath, [main, ...args], { cwd, encoding: 'utf8', env: { ...process.env, NODE_OPTIONS: '' } })
-      .stdout
+    spawnSync(process.execPath, [main, ...args], { cwd, encoding: 'utf8', env }).output.join('')
   seatrial('hunt', '--seed', '1', '--runs', '2', '--updates', 'never', '--fleet', 'never', '--out', 'hunt')
   expect(seatrial('merge', 'hunt')).toMatch(/^untried .*\bmine\b/m)
   rmSync(join(cwd, 'hunt', 'result.json')) // as where it was killed
   writeFileSync(join(cwd, 'seatrial.config.mjs'), `export default { invariants: [{ ...${mine}, judge: ${broken} }] }`)
   expect(seatrial('report', 'hunt')).toContain('VIOLATED  It is not.')
+  seatrial('replay', 'hunt', '--out', 'broken')
+  rmSync(join(cwd, 'seatrial.config.mjs'))
+  for (const command of ['judge', 'replay']) {
+    expect(seatrial(command, 'broken')).toContain('did not keep the promise "mine", which is not known here')
+  }
 })

@@ -4,15 +4,17 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { OwnPromises } from '../harness/judge.ts'
-import { goals } from '../invariants/goals.ts'
-import { invariants } from '../invariants/index.ts'
+import { idsNotHeldIn } from '../reporting/result-codec.ts'
 import { addKinds, type OwnKinds } from '../schedule/own-kinds.ts'
 import { UsageError } from './exit.ts'
+import { checkedPromises, noSuchPromise } from './own-judges.ts'
+import { linesOf } from './read-text.ts'
+import { startsAs } from './run-files.ts'
 
 export type Config = OwnPromises & OwnKinds
 
 const KNOWN = ['invariants', 'goals', 'faults', 'actions']
-const FILES = ['seatrial.config.ts', 'seatrial.config.js', 'seatrial.config.mjs']
+const FILES = ['ts', 'mts', 'cts', 'js', 'mjs', 'cjs'].map((ending) => `seatrial.config.${ending}`)
 
 /**
  * @param folder where the file may be
@@ -33,33 +35,29 @@ export async function ownPromises(folder = '.'): Promise<OwnPromises> {
   const strange = Object.keys(config).find((key) => !KNOWN.includes(key))
   if (strange !== undefined) throw new UsageError(`${file}: ${strange} is unknown, expected ${KNOWN.join(', ')}`)
   const own = config as Config
-  refuse(file, 'invariants', own.invariants ?? [], ['promise', 'nature', 'cases', 'judge'], invariants)
-  refuse(file, 'goals', own.goals ?? [], ['says', 'met'], goals)
   try {
+    const promises = checkedPromises(own)
     addKinds(own)
+    return promises
   } catch (cause) {
     if (!(cause instanceof RangeError)) throw cause
     throw new UsageError(`${file}: ${cause.message}`, { cause })
   }
-  const { invariants: promises, goals: situations } = own
-  return { ...(promises && { invariants: promises }), ...(situations && { goals: situations }) }
 }
 
-/** What a typed module cannot hold, one in JavaScript can. */
-function refuse(
-  file: string,
-  list: string,
-  given: readonly object[],
-  fields: readonly string[],
-  taken: readonly { readonly id: string }[],
-): void {
-  const ids = new Set(taken.map(({ id }) => id))
-  for (const [index, one] of given.entries()) {
-    const at = `${file}: ${list}[${index}]`
-    const missing = ['id', ...fields].find((field) => !(field in one))
-    if (missing !== undefined) throw new UsageError(`${at} has no ${missing}`)
-    const { id } = one as { readonly id: string }
-    if (ids.has(id)) throw new UsageError(`${at}: there is a "${id}" already`)
-    ids.add(id)
+/**
+ * A run that broke a promise of one's own would look mended where that is not known.
+ * @param result the file, of which only the beginning is read
+ * @throws UsageError
+ */
+export function refuseWithoutItsPromises(result: string, own: OwnPromises): void {
+  if (!startsAs(result, 'result')) return
+  for (const line of linesOf(result)) {
+    if (line.startsWith('  "events": ')) return
+    const lacking = idsNotHeldIn(line).find((id) => noSuchPromise(id, own) !== undefined)
+    if (lacking === undefined) continue
+    throw new UsageError(
+      `${result}: did not keep the promise "${lacking}", which is not known here: type this where its ${FILES[0]} is`,
+    )
   }
 }

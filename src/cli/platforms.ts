@@ -32,17 +32,32 @@ export async function loadPlatform(path: string | undefined): Promise<LoadedPlat
     const why = cause instanceof Error ? (cause.message.split('\n')[0] ?? '') : String(cause)
     throw new UsageError(`${path}: cannot be loaded as a platform (${why})`, { cause })
   })) as { readonly default?: unknown }
-  if (!isPlatform(loaded.default)) {
-    throw new UsageError(
-      `${path}: its default export is no platform, expected an object with name, proveBoot and lockDaemon`,
-    )
+  if (!isPlatform(loaded.default)) throw new UsageError(`${path}: its default export ${NO_PLATFORM}`)
+  const mistake = mistakeIn(loaded.default)
+  if (mistake !== undefined) throw new UsageError(`${path}: ${mistake}`)
+  return { platform: loaded.default, module }
+}
+
+const NO_PLATFORM = 'is no platform, expected an object with name, proveBoot and lockDaemon'
+
+/** What types would tell, where nobody checks them. Undefined: nothing. */
+export function mistakeIn(platform: Platform): string | undefined {
+  if (!isPlatform(platform)) return `this ${NO_PLATFORM}`
+  return mistakeAmong(platform, reference) ?? mistakeAmong(platform.fleet, reference.fleet)
+}
+
+const lettersOf = (name: string): string => (name.toLowerCase().match(/[a-z\d]/g) ?? []).toSorted().join('')
+
+function mistakeAmong(pieces: object | undefined, known: object): string | undefined {
+  for (const [name, piece] of Object.entries(pieces ?? {})) {
+    const meant = Object.keys(known).find((each) => lettersOf(each) === lettersOf(name))
+    if (meant === undefined) continue
+    // beside the reference's piece it would never run, and the reference be on trial
+    if (meant !== name) return `there is no piece ${name}, expected ${meant}`
+    if (types.isAsyncFunction(piece))
+      return `${name} is async, expected a generator without it: a program waits by yield*`
   }
-  const platform = loaded.default
-  const isAsync = Object.keys(reference).find((part) => types.isAsyncFunction(Reflect.get(platform, part)))
-  if (isAsync !== undefined) {
-    throw new UsageError(`${path}: ${isAsync} is async, expected a generator without it: a program waits by yield*`)
-  }
-  return { platform, module }
+  return undefined
 }
 
 /** Where a module awaits what never comes, Node would end this process without a word of it. */

@@ -38,6 +38,23 @@ test('a promise that there is not is refused, and not found to hold', async () =
   await expect(expectTrial(uncoordinated).toHold({ invariant: 'reboot-limt' })).rejects.toThrow(/"reboot-limit"/)
 })
 
+test.each([
+  ['answers yes or no', () => true, 'The judge of no-reboots gave no verdict'],
+  ['answers nothing', () => {}, 'gave no verdict'],
+  ['throws', (view: { nope: { x: 1 } }) => view.nope.x, /threw TypeError: .*, at .*expect-trial\.test\.ts/],
+  ['names no events', () => ({ kind: 'violated', violation: { says: 'It broke.' } }), 'It broke.'],
+  ['is async', async () => ({ kind: 'holds', judged: 1 }), 'judge is async'],
+])('a judge that %s does not pass', async (_, judge, says) => {
+  const invariants = [{ ...noReboots, judge } as unknown as Invariant]
+  await expect(expectTrial(reference).toHoldOn(oneReboot, { invariants, out })).rejects.toThrow(says)
+})
+
+test('what is misspelt is refused, and not left out', async () => {
+  await expect(expectTrial(reference).toHold({ promises: [noReboots] } as object)).rejects.toThrow('no option promises')
+  expect(() => expectTrial({ ...reference, *lockDeamon() {} } as Platform)).toThrow('expected lockDaemon')
+  expect(() => expectTrial({ default: reference } as unknown as Platform)).toThrow('is no platform')
+})
+
 test('a platform that ends its process fails the test, and does not end it', async () => {
   const exits: Platform = {
     ...reference,

@@ -1,12 +1,13 @@
 // Puts a platform on trial in a test, of jest, vitest or any other: `await expectTrial(mine).toHold()`.
 
 import { inTurns } from '../cli/in-turns.ts'
+import { checkedPromises, noSuchPromise } from '../cli/own-judges.ts'
+import { mistakeIn } from '../cli/platforms.ts'
 import { guardedSim } from '../cli/subject.ts'
 import { hunt } from '../harness/hunt.ts'
 import type { HuntTally } from '../harness/hunt-tally.ts'
 import type { OwnPromises } from '../harness/judge.ts'
 import { runTrialNow, type Tried } from '../harness/trial.ts'
-import { invariants } from '../invariants/index.ts'
 import { suggestion } from '../machine/meant.ts'
 import type { Platform } from '../machine/platform.ts'
 import type { ScheduleOptions } from '../schedule/arbitrary.ts'
@@ -58,12 +59,15 @@ export class TrialFailed extends Error {
 
 export function expectTrial(platform: Platform): TrialExpectation {
   if (!('groupBy' in Map)) throw new Error('seatrial needs Node 22.22 or newer, and this test runs in an older one')
+  const mistake = mistakeIn(platform)
+  if (mistake !== undefined) throw new TypeError(`expectTrial: ${mistake}`)
   const toHold: TrialExpectation['toHold'] = (options = {}) => {
     const at = stackBelow(toHold)
     return huntInTime(platform, options, at)
   }
-  const toHoldOn: TrialExpectation['toHoldOn'] = async (schedule, { out, faults, actions, ...own } = {}) => {
+  const toHoldOn: TrialExpectation['toHoldOn'] = async (schedule, options = {}) => {
     const at = stackBelow(toHoldOn)
+    const { out, faults, actions, ...own } = checked(options)
     const time = await timeOfTest()
     addKinds({ faults, actions })
     const tried = runTrialNow(guardedSim, schedule, platform, own)
@@ -100,8 +104,7 @@ async function timeOfTest(): Promise<TimeOfTest> {
 async function huntInTime(platform: Platform, options: ToHoldOptions, at: string): Promise<HuntTally> {
   const time = await timeOfTest()
   const { limitMs, passedMs } = time
-  const { runs = Infinity, seed = 1, out, faults, actions, ...drawn } = options
-  refuseStranger(drawn)
+  const { runs = Infinity, seed = 1, out, faults, actions, ...drawn } = checked(options)
   addKinds({ faults, actions })
   const outcome = await inTurns(
     hunt({
@@ -124,11 +127,25 @@ async function huntInTime(platform: Platform, options: ToHoldOptions, at: string
   }
 }
 
-/** A hunt for a promise that there is not would find nothing, whatever breaks. */
-function refuseStranger({ invariant, invariants: own = [] }: ToHoldOptions): void {
-  const known = [...invariants, ...own].map(({ id }) => id)
-  if (invariant === undefined || known.includes(invariant)) return
-  throw new RangeError(`there is no invariant "${invariant}"${suggestion(invariant, known)}`)
+const OPTIONS: Readonly<Record<keyof ToHoldOptions, true>> = {
+  ...{ runs: true, seed: true, invariant: true, out: true, invariants: true, goals: true, faults: true, actions: true },
+  ...{ pace: true, topology: true, tuning: true, startsAt: true, apps: true, updates: true, fleet: true, turns: true },
+  ...{ units: true, maxSteps: true },
+}
+
+/** What is misspelt would be left out, and the test pass without it. */
+function checked<Options extends ToHoldOptions>(options: Options): Options {
+  const known = Object.keys(OPTIONS)
+  const strange = Object.keys(options).find((name) => !known.includes(name))
+  if (strange !== undefined) {
+    throw new RangeError(
+      `there is no option ${strange}${suggestion(strange, known) || `, expected ${known.join(', ')}`}`,
+    )
+  }
+  const own = checkedPromises(options)
+  const unknown = noSuchPromise(options.invariant, own)
+  if (unknown !== undefined) throw new RangeError(unknown)
+  return { ...options, ...own }
 }
 
 async function failed(platform: Platform, broken: Broken, at: string, time: TimeOfTest): Promise<TrialFailed> {

@@ -3,12 +3,11 @@
 import { setFlagsFromString } from 'node:v8'
 import type { Command } from 'commander'
 import { BATCH } from '../../harness/draws.ts'
-import { invariants } from '../../invariants/index.ts'
 import type { DrawnFleet, DrawnUpdates, Pace } from '../../schedule/arbitrary.ts'
 import { channelSlips } from '../../schedule/slips.ts'
 import { CHANNEL_ORDER } from '../../updates/rollout/catalogue.ts'
-import { suggestion } from '../../machine/meant.ts'
 import { hasFleet } from '../../machine/topology.ts'
+import { printableLine } from '../../reporting/printable.ts'
 import { type ContainerFlags, refuseWithoutCompose } from '../containers/flags.ts'
 import { EXIT, exitOf, type ExitCode, UsageError } from '../exit.ts'
 import { HuntThreads } from '../hunting/drive.ts'
@@ -18,11 +17,12 @@ import { printHunt } from '../hunting/print.ts'
 import type { Shard } from '../hunting/shared.ts'
 import type { HuntJob } from '../hunting/thread.ts'
 import { writeHunt } from '../hunt-directory.ts'
+import { noSuchPromise } from '../own-judges.ts'
 import { ownPromises } from '../own-promises.ts'
 import { openDirectory } from '../run-directory.ts'
 import { show, showFiles } from '../show.ts'
 import { refuse } from '../slips.ts'
-import { paint, print } from '../terminal.ts'
+import { paint, print, warn } from '../terminal.ts'
 import { clusterOf, takenFrom } from '../topologies.ts'
 import { readUnits } from '../units-folder.ts'
 
@@ -65,11 +65,8 @@ export async function huntCommand(options: HuntCommandOptions, command?: Command
     throw new UsageError('--join: expected --queue too, the address of a Redis server')
   const campaign = queue === undefined ? undefined : await import('./campaign.ts')
   if (campaign && queue !== undefined && options.join) return campaign.joinCommand({ ...options, queue })
-  const known = [...invariants, ...((await ownPromises()).invariants ?? [])].map(({ id }) => id)
-  if (invariant !== undefined && !known.includes(invariant)) {
-    const better = suggestion(invariant, known)
-    throw new UsageError(`there is no invariant "${invariant}"${better || `, expected one of ${known.join(', ')}`}`)
-  }
+  const unknown = noSuchPromise(invariant, await ownPromises())
+  if (unknown !== undefined) throw new UsageError(unknown)
   const own = options.topology === undefined ? undefined : await clusterOf(options.topology)
   if (own) refuse(options.topology ?? '', channelSlips(own.topology, CHANNEL_ORDER))
   const unitFiles = options.units === undefined ? own?.unitFiles : readUnits(options.units)
@@ -77,6 +74,12 @@ export async function huntCommand(options: HuntCommandOptions, command?: Command
     throw new UsageError('--units: no machine would run them, expected some with fleet')
   }
   refuseShard(options)
+  if (own && unitFiles && options.units !== undefined) {
+    const idle = (await import('../hunting/calm-trial.ts')).notRunning(own, unitFiles)
+    const why = `without any fault, ${printableLine(idle?.why ?? '')}`
+    if (idle?.isAll) throw new UsageError(`--units: ${why}`)
+    if (idle) warn(`${paint.yellow('undecided')} ${why}`)
+  }
   const seed = options.seed ?? freshSeed()
   const heading = options.every === undefined ? [`${paint.dim('seed')}     ${seed}`] : []
   if (own) heading.push(`${paint.dim('cluster')}  ${takenFrom({ ...own, unitFiles }, options.pace)}`)

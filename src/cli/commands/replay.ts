@@ -7,6 +7,7 @@ import type { Judgement } from '../../invariants/verdict.ts'
 import type { RunResult } from '../../reporting/result.ts'
 import type { ExitCode } from '../exit.ts'
 import { runAt, SCHEDULES, startsAs } from '../run-files.ts'
+import { ownPromises, refuseWithoutItsPromises } from '../own-promises.ts'
 import { statOf } from '../read-text.ts'
 import { show } from '../show.ts'
 import { platformBeside, platformOf, readRun, type StoredRun } from '../stored-run.ts'
@@ -27,6 +28,7 @@ export async function replayCommand(given: string, options: ReplayOptions): Prom
     return (await import('./run-containers.ts')).replayContainers(stored, options)
   }
   const before = await readRun(path)
+  refuseWithoutItsPromises(stored, await ownPromises())
   const about = before ?? (await platformBeside(path))
   const platform = options.platform ?? (about && (await platformOf(path, about)))
   const on = platform === undefined ? {} : { platform }
