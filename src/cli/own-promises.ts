@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { OwnPromises } from '../harness/judge.ts'
-import { idsNotHeldIn } from '../reporting/result-codec.ts'
+import { brokenInLine } from '../reporting/result-codec.ts'
 import { addKinds, type OwnKinds } from '../schedule/own-kinds.ts'
 import { UsageError } from './exit.ts'
 import { checkedPromises, noSuchPromise } from './own-judges.ts'
@@ -54,10 +54,10 @@ export function refuseWithoutItsPromises(result: string, own: OwnPromises): void
   if (!startsAs(result, 'result')) return
   for (const line of linesOf(result)) {
     if (line.startsWith('  "events": ')) return
-    const lacking = idsNotHeldIn(line).find((id) => noSuchPromise(id, own) !== undefined)
+    const lacking = brokenInLine(line).find((id) => noSuchPromise(id, own) !== undefined)
     if (lacking === undefined) continue
     throw new UsageError(
-      `${result}: did not keep the promise "${lacking}", which is not known here: type this where its ${FILES[0]} is`,
+      `${result}: did not keep the promise "${lacking}", which is not known here: name it in a ${FILES[0]} in this folder`,
     )
   }
 }

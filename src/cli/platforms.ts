@@ -49,13 +49,13 @@ export function mistakeIn(platform: Platform): string | undefined {
 const lettersOf = (name: string): string => (name.toLowerCase().match(/[a-z\d]/g) ?? []).toSorted().join('')
 
 function mistakeAmong(pieces: object | undefined, known: object): string | undefined {
-  for (const [name, piece] of Object.entries(pieces ?? {})) {
-    const meant = Object.keys(known).find((each) => lettersOf(each) === lettersOf(name))
-    if (meant === undefined) continue
+  for (const meant of Object.keys(known)) {
     // beside the reference's piece it would never run, and the reference be on trial
-    if (meant !== name) return `there is no piece ${name}, expected ${meant}`
-    if (types.isAsyncFunction(piece))
-      return `${name} is async, expected a generator without it: a program waits by yield*`
+    const slip = Object.keys(pieces ?? {}).find((name) => name !== meant && lettersOf(name) === lettersOf(meant))
+    if (slip !== undefined) return `there is no piece ${slip}, expected ${meant}`
+    if (types.isAsyncFunction(Reflect.get(pieces ?? {}, meant))) {
+      return `${meant} is async, expected a generator without it: a program waits by yield*`
+    }
   }
   return undefined
 }

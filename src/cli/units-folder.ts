@@ -34,7 +34,7 @@ export function readUnits(path: string): readonly DrawnUnit[] {
     if ('why' in read) leaveOut(file, read.why)
     else if (same === undefined) {
       units.set(name, { name, text: read.text, file })
-      for (const doubt of read.doubts) leaveOut(file, doubt)
+      for (const doubt of read.doubts) warn(`${paint.yellow('mind')} ${printableLine(`${file}: ${doubt}`)}`)
     } else if (same.text !== read.text) leaveOut(file, `${same.file} has the same name, and another text`)
   }
   for (const file of found.filter(isDropIn)) leaveOut(file, 'fleet takes no drop-ins, so its unit runs without it')
@@ -82,7 +82,7 @@ function unitIn(
     const problem = findings.find(({ kind }) => kind === 'problem')
     if (problem) return { why: problem.text }
     const misspelt = options.find(({ section }) => section !== 'X-Fleet' && /^x?[-_ ]?fleet$/i.test(section))
-    const ofSection = misspelt ? [`[${misspelt.section}], since fleet reads [X-Fleet] alone`] : []
+    const ofSection = misspelt ? [`[${misspelt.section}] is passed over, expected [X-Fleet]`] : []
     return { text, doubts: [...findings.map((finding) => finding.text), ...ofSection] }
   } catch (error) {
     if (error instanceof UsageError) return { why: error.message.replace(`${file}: `, '') }

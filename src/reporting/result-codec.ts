@@ -129,11 +129,16 @@ export function formatResult({ events, ...head }: RunResult): string {
   return `{\n${[...fields, `  "events": ${history}`].join(',\n')}\n}\n`
 }
 
-/** The promises that did not hold, where this line of a result is its judgement: so nobody reads a long history for them. */
-export function idsNotHeldIn(line: string): readonly string[] {
+/** The promises that broke, where this line of a result is its judgement: so nobody reads a long history for them. */
+export function brokenInLine(line: string): readonly string[] {
   const [, json] = /^ {2}"judgement": (\{.*\}),\s*$/.exec(line) ?? []
-  const verdicts = json === undefined ? [] : (judgement.safeParse(parseJson(json)).data?.invariants ?? [])
-  return verdicts.flatMap(({ id, verdict }) => (verdict.kind === 'holds' ? [] : [id]))
+  try {
+    const verdicts = json === undefined ? [] : (judgement.safeParse(parseJson(json)).data?.invariants ?? [])
+    return verdicts.flatMap(({ id, verdict }) => (verdict.kind === 'violated' ? [id] : []))
+  } catch (error) {
+    if (error instanceof JsonInvalid) return []
+    throw error
+  }
 }
 
 const written = (value: unknown): string => escapedInJson(JSON.stringify(value))

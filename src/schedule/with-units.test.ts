@@ -32,8 +32,12 @@ test('units are started at the beginning, two instances of a template', () => {
 })
 
 test('or those that have files of their own', () => {
-  const steps = withUnits(schedule([]), [WEB, { ...WEB, name: 'web@80.service' }])?.steps
-  expect(steps).toMatchObject([{ unit: 'web@80.service' }])
+  const steps = withUnits(schedule([]), [
+    WEB,
+    { ...WEB, name: 'web@80.service' },
+    { ...WEB, name: 'side@.service' },
+  ])?.steps
+  expect(steps).toMatchObject([{ unit: 'web@80.service' }, { unit: 'side@80.service' }])
 })
 
 test('or those instances that the schedule names', () =>

@@ -18,12 +18,13 @@ import { paint, warn } from '../terminal.ts'
 
 /**
  * @param paths the least important first
+ * @param hasWindow one was typed, which replaces theirs
  * @throws UsageError where the machine would not go by them: its cluster would look sound, and is not
  */
-export function configuredBy(paths: readonly string[]): Partial<ClusterText> {
+export function configuredBy(paths: readonly string[], hasWindow: boolean): Partial<ClusterText> {
   const files = paths.map(fileAt)
   const remarks = checkConfig(files).flatMap((checked) => checked.remarks.filter(isFault))
-  refuse(remarks.filter(({ nature }) => nature === 'refused'))
+  refuse(remarks.filter(({ nature, says }) => nature === 'refused' && !(hasWindow && says.includes('REBOOT_WINDOW_'))))
   for (const remark of remarks) if (!remark.nature) warn(`${paint.yellow('mind')} ${printableLine(wordsOf(remark))}`)
   const { 'update.conf': confs, zincati } = Object.groupBy(files, ({ kind }) => kind)
   return { ...(confs && byUpdateConf(confs)), ...(zincati && byZincati(zincati)) }

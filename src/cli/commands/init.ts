@@ -61,7 +61,7 @@ export async function initCommand(configs: readonly string[], options: InitOptio
     throw new UsageError(`--out ${out}: the file is YAML, expected a name that ends in .yaml`)
   }
   if (existsSync(out) && !force) throw new UsageError(`${out} is there already: --force replaces it`)
-  const known = { ...configuredBy(configs), ...given }
+  const known = { ...configuredBy(configs, given.window !== undefined), ...given }
   const isAsking = process.stdin.isTTY && process.stdout.isTTY && Object.keys(known).length === 0
   const answers = isAsking ? await asked() : {}
   const usual = Object.fromEntries(QUESTIONS.map(({ name, usual: text }) => [name, text]))

@@ -4,6 +4,11 @@ import { type Context, noteUnset } from './context.ts'
 import { interpolate, type Variables } from './interpolate.ts'
 import { ComposeInvalid } from './tree.ts'
 
+interface Among {
+  readonly known: Variables
+  readonly earlier: Variables
+}
+
 interface EnvFile {
   /** Undefined: named without a value, and whoever reads the file has none either. */
   readonly values: Variables
@@ -29,18 +34,18 @@ const ESCAPES: Readonly<Record<string, string>> = {
 }
 
 /**
- * @param known what values may refer to, besides those above them in the file
+ * A value may refer to what is `known`, else to one above it in the file, else to one of the files that were read `earlier`.
  * @throws ComposeInvalid
  */
-export function readEnvFile(file: string, known: Variables, context: Pick<Context, 'files' | 'note'>): Variables {
-  const { values, problem, unset } = parse(context.files.read(file) ?? '', known)
+export function readEnvFile(file: string, among: Among, context: Pick<Context, 'files' | 'note'>): Variables {
+  const { values, problem, unset } = parse(context.files.read(file) ?? '', among)
   const source = { file, folder: '' }
   if (problem) throw new ComposeInvalid({ source, line: problem.line }, problem.why)
   for (const { line, name } of unset) noteUnset(context, name, { source, line })
   return values
 }
 
-function parse(text: string, known: Variables): EnvFile {
+function parse(text: string, { known, earlier }: Among): EnvFile {
   const values: Record<string, string | undefined> = {}
   const lines = text.split(/\r\n|\n|\r/)
   const unset: { line: number; name: string }[] = []
@@ -48,7 +53,7 @@ function parse(text: string, known: Variables): EnvFile {
   let at = 0
   const wrong = (why: string): void => void (problem ??= { line: at + 1, why })
   const fill = (value: string): string => {
-    const filled = interpolate(value, { ...values, ...known }, (name) => unset.push({ line: at + 1, name }))
+    const filled = interpolate(value, { ...earlier, ...values, ...known }, (name) => unset.push({ line: at + 1, name }))
     if (filled.problem !== undefined) wrong(filled.problem)
     return filled.text
   }
@@ -58,7 +63,7 @@ function parse(text: string, known: Variables): EnvFile {
     const [, name, value] = LINE.exec(line) ?? []
     const quote = /^['"]/.exec(value ?? '')?.[0]
     if (name === undefined) wrong('expected NAME=value')
-    else if (value === undefined) values[name] = known[name]
+    else if (value === undefined) values[name] = known[name] ?? earlier[name]
     else if (quote === undefined) values[name] = fill(value.replace(/\s+#.*$/, '').trimEnd())
     else {
       // what is in quotes may go on for several lines

@@ -61,11 +61,11 @@ export class Field {
     return /^\d{1,15}$/.test(text) ? Number(text) : this.fail('a whole number')
   }
 
-  /** Of a file. It is octal however it is written, as for `chmod`. */
+  /** Of a file. As Compose takes a number: octal where it begins with 0, so 292 is 0444. */
   mode(): number {
     const expected = 'a mode like 0440'
-    const digits = /^(?:0o)?([0-7]{1,5})$/.exec(this.text(expected))?.[1]
-    return digits === undefined ? this.fail(expected) : Number.parseInt(digits, 8)
+    const [, octal, decimal] = /^(?:0o?([0-7]{0,4})|([1-9]\d{0,3}))$/.exec(this.text(expected)) ?? this.fail(expected)
+    return decimal === undefined ? Number.parseInt(`0${octal}`, 8) : Number(decimal)
   }
 
   amount(): number {

@@ -45,7 +45,8 @@ export function variablesIn(
 ): Variables {
   const found = {}
   for (const path of paths) {
-    if (context.files.kindOf(path) === 'file') Object.assign(found, readEnvFile(path, { ...found, ...known }, context))
+    if (context.files.kindOf(path) === 'file')
+      Object.assign(found, readEnvFile(path, { known, earlier: found }, context))
   }
   return { ...found, ...known }
 }

@@ -61,7 +61,7 @@ function long(field: Field, context: Context): readonly Mount[] {
   }
   if (type === 'tmpfs') {
     const tmpfs = field.get('tmpfs')
-    return [{ kind: 'tmpfs', target, readOnly, bytes: tmpfs?.get('size')?.bytes(), mode: modeOf(tmpfs?.get('mode')) }]
+    return [{ kind: 'tmpfs', target, readOnly, bytes: tmpfs?.get('size')?.bytes(), mode: tmpfs?.get('mode')?.mode() }]
   }
   context.note(
     field.place,
@@ -69,10 +69,6 @@ function long(field: Field, context: Context): readonly Mount[] {
   )
   return []
 }
-
-/** Here Compose takes a number as YAML does: 1023 is 01777. */
-const modeOf = (field: Field | undefined): number | undefined =>
-  field?.text().startsWith('0') ? field.mode() : field?.count()
 
 function tmpfsOf(field: Field): Mount {
   const [target = '', options = ''] = field.text('a path').split(':')

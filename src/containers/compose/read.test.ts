@@ -202,8 +202,9 @@ test('a file of variables sees the earlier ones and the service, keeps backslash
   const { services, notes } = read(
     {
       '/shop/compose.yaml': 'services: { web: { image: i, env_file: [a.env, b.env], environment: { USER: u } } }',
-      '/shop/a.env': 'PW=s3',
-      '/shop/b.env': String.raw`URL=pg://$USER:$PW@db
+      '/shop/a.env': 'PW=s3\nDB=prod',
+      '/shop/b.env': String.raw`DB=db
+URL=pg://$USER:$PW@$DB
 COLOUR=#fff
 PATTERN="^\d+\.\$X\t\\"
 SAME="$X"
@@ -212,10 +213,10 @@ CUT=pa$word`,
     { X: String.raw`a\nb` },
   )
   expect(services[0]?.environment).toEqual({
-    ...{ USER: 'u', PW: 's3', URL: 'pg://u:s3@db', COLOUR: '#fff', CUT: 'pa' },
+    ...{ USER: 'u', PW: 's3', DB: 'db', URL: 'pg://u:s3@db', COLOUR: '#fff', CUT: 'pa' },
     ...{ PATTERN: '^\\d+\\.$X\t\\', SAME: String.raw`a\nb` },
   })
-  expect(notes).toEqual(['/shop/b.env, line 5: the variable word is not set, and so is taken for empty'])
+  expect(notes).toEqual(['/shop/b.env, line 6: the variable word is not set, and so is taken for empty'])
 })
 
 test('a file that is included has its own variables, the later over the earlier', () => {

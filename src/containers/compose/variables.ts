@@ -10,7 +10,7 @@ export function environmentOf(service: Field, context: Context): Values {
   const own = valuesOf(service.get('environment'), context)
   const found = {}
   for (const field of service.get('env_file')?.items() ?? []) {
-    Object.assign(found, fileOf(field, { ...found, ...own }, context))
+    Object.assign(found, fileOf(field, own, found, context))
   }
   return { ...found, ...own }
 }
@@ -22,8 +22,8 @@ export function valuesOf(field: Field | undefined, context: Context): Values {
   return withValues([...field.pairs()].map(([name, value]) => [name, value ?? variables[name]]))
 }
 
-/** @param known what its values may refer to, after the project's variables */
-function fileOf(field: Field, known: Values, context: Context): Values {
+/** @param own the service's `environment` @param earlier those of its other files */
+function fileOf(field: Field, own: Values, earlier: Values, context: Context): Values {
   const path = field.kind === 'mapping' ? (field.get('path') ?? field.fail('one with its path')) : field
   const isNeeded = field.kind !== 'mapping' || (field.get('required')?.flag() ?? true)
   const whole = pathOf(path, context)
@@ -35,7 +35,8 @@ function fileOf(field: Field, known: Values, context: Context): Values {
       lines.map((line) => [line.slice(0, line.indexOf('=')), line.slice(line.indexOf('=') + 1)]),
     )
   }
-  return withValues(Object.entries(readEnvFile(whole, { ...known, ...variablesAt(field, context) }, context)))
+  const known = { ...own, ...variablesAt(field, context) }
+  return withValues(Object.entries(readEnvFile(whole, { known, earlier }, context)))
 }
 
 const withValues = (pairs: readonly (readonly [string, string | undefined])[]): Values =>

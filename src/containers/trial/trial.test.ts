@@ -214,7 +214,7 @@ describe('a hunt', () => {
         },
       })
       expect(ended).toBe('found')
-      expect(refused.length).toBeLessThanOrEqual(2) // c with a, and with b
+      expect(refused.length).toBeLessThanOrEqual(4) // c with a and with b, twice each
     },
   )
 

@@ -1,5 +1,6 @@
-// What came of the faults of a hunt. One that was refused is not drawn again: for the same services, or for any where the host is
-// the cause. One that was in force once can be: then that one time it did not fit.
+// What came of the faults of a hunt. One that was refused is not drawn again: for any service where the host is the cause, and else
+// for the same services once it was refused there twice, since another fault may just have been in its way.
+// One that was in force once can be: then that one time it did not fit.
 
 import type { ContainerFault } from '../contract.ts'
 import type { Trial } from './conductor.ts'
@@ -13,8 +14,10 @@ export class TriedFaults {
   /** For each kind, how often it was in force. */
   readonly faults: Record<string, number> = {}
   readonly #why = new Map<Kind, string>()
-  /** Kinds and places; true: it was in force. */
-  readonly #works = new Map<string, boolean>()
+  /** Kinds and places that were in force. */
+  readonly #works = new Set<string>()
+  /** How often each was refused. */
+  readonly #refusals = new Map<string, number>()
 
   add({ events, schedule }: Trial): void {
     for (const event of events) {
@@ -23,11 +26,11 @@ export class TriedFaults {
       if (fault === undefined) continue
       if (event.kind === 'fault.started') {
         this.faults[fault.do] = (this.faults[fault.do] ?? 0) + 1
-        this.#works.set(fault.do, true).set(placeOf(fault), true)
+        this.#works.add(fault.do).add(placeOf(fault))
       } else {
         if (!this.#why.has(fault.do)) this.#why.set(fault.do, event.why)
         const what = event.anywhere ? fault.do : placeOf(fault)
-        if (!this.#works.has(what)) this.#works.set(what, false)
+        this.#refusals.set(what, (this.#refusals.get(what) ?? 0) + 1)
       }
     }
   }
@@ -38,10 +41,11 @@ export class TriedFaults {
   }
 
   mayBe(kind: Kind): boolean {
-    return this.#works.get(kind) !== false
+    return this.#works.has(kind) || !this.#refusals.has(kind)
   }
 
   fits(fault: ContainerFault): boolean {
-    return this.#works.get(placeOf(fault)) !== false
+    const place = placeOf(fault)
+    return this.#works.has(place) || (this.#refusals.get(place) ?? 0) < 2
   }
 }

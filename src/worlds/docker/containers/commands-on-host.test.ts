@@ -45,7 +45,10 @@ printf '{"a":1}\\n{"b"' >>"$ANTITHESIS_SDK_LOCAL_OUTPUT"; exit 3`,
 })
 
 test('no command writes over what another one has asserted', async () => {
-  await save('anytime_a', '#!/bin/sh\necho "{\\"a\\":$N}" >"$ANTITHESIS_SDK_LOCAL_OUTPUT"')
+  await save(
+    'anytime_a',
+    '#!/bin/sh\nmkdir "$ANTITHESIS_SDK_LOCAL_OUTPUT.lock"\necho "{\\"a\\":$N}" >"$ANTITHESIS_SDK_LOCAL_OUTPUT"',
+  )
   for (const N of ['1', '2']) await commands.run('anytime_a', never, { N })
   expect(await commands.readAssertions()).toEqual(['{"a":1}', '{"a":2}'])
 })

@@ -1,7 +1,7 @@
 // Runs the commands of a test template on this host.
 
 import { spawn } from 'node:child_process'
-import { constants } from 'node:fs'
+import { constants, statSync } from 'node:fs'
 import { access, mkdtemp, open, readdir, readFile, rm, stat } from 'node:fs/promises'
 import { constants as system, tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
@@ -22,7 +22,8 @@ export class HostCommands implements CommandRunner, AsyncDisposable {
   readonly #env: Environment
   readonly #scratch: string
   readonly #said = new SdkFolder()
-  #runs = 0
+  /** The file of each run of a command, as it was when it was read last: see sdk-file.ts. */
+  readonly #stamps = new Map<string, string | undefined>()
 
   private constructor(folder: string, env: Environment, scratch: string) {
     this.#folder = resolve(folder)
@@ -42,12 +43,14 @@ export class HostCommands implements CommandRunner, AsyncDisposable {
 
   run(name: string, signal: AbortSignal, env?: Environment): Promise<Ended> {
     const output = new OutputTail()
+    const sdkFile = join(this.#scratch, `${this.#stamps.size + 1}.jsonl`)
+    this.#stamps.set(sdkFile, undefined)
     return new Promise((resolve, reject) => {
       // a group of its own, so that what it starts can be stopped with it
       const child = spawn(join(this.#folder, name), {
         detached: true,
         stdio: ['ignore', 'pipe', 'pipe'],
-        env: { ...this.#env, ...env, [SDK_OUTPUT]: join(this.#scratch, `${++this.#runs}.jsonl`) }, // its own: see sdk-file.ts
+        env: { ...this.#env, ...env, [SDK_OUTPUT]: sdkFile },
       })
       const stopAll = (): void => {
         try {
@@ -82,8 +85,11 @@ export class HostCommands implements CommandRunner, AsyncDisposable {
 
   async readAssertions(): Promise<readonly string[]> {
     const told: (readonly string[])[] = []
-    for (const name of await readdir(this.#scratch)) {
-      told.push(this.#said.news(name, await readFile(join(this.#scratch, name))))
+    for (const [file, before] of this.#stamps) {
+      const found = statSync(file, { throwIfNoEntry: false }) // there are thousands, and this is the cheapest look
+      const stamp = found && `${found.size} ${found.mtimeMs}`
+      this.#stamps.set(file, stamp)
+      if (found && stamp !== before) told.push(this.#said.news(file, await readFile(file)))
     }
     return told.flat()
   }

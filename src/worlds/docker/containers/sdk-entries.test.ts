@@ -4,7 +4,11 @@ import { readSdkLines } from '../../../containers/workload/sdk-output.ts'
 import { SdkEntries } from './sdk-entries.ts'
 
 const entry = (message: string, indent = 0): string =>
-  JSON.stringify({ antithesis_assert: { assert_type: 'always', message, condition: false } }, undefined, indent)
+  JSON.stringify(
+    { antithesis_assert: { assert_type: 'always', message, condition: false, details: { antithesis_run: 7 } } },
+    undefined,
+    indent,
+  )
 
 const messagesIn = (entries: readonly string[]) =>
   entries.flatMap((one) => readSdkLines([one], 0)).map((said) => said.kind === 'assertion' && said.assertion.message)
