@@ -11,8 +11,16 @@ export const LONGEST_HISTORY = 1_000_000_000
 
 /** @throws UsageError where there is no such file, or it holds no text */
 export function readText(file: string): string {
+  return readWithBytes(file).text
+}
+
+/** The same, for whoever cares how it was saved: a pipe can be read only once. */
+export function readWithBytes(file: string): { readonly text: string; readonly bytes: Buffer } {
   refuseLonger(file, LONGEST_TEXT)
-  return reading(file, () => textOf(readFileSync(file)))
+  return reading(file, () => {
+    const bytes = readFileSync(file)
+    return { text: textOf(bytes), bytes }
+  })
 }
 
 /** Undefined: nothing is there, or it cannot be reached. Whoever reads it is told which. */

@@ -11,6 +11,15 @@ export const isYaml = (file: string): boolean => /\.ya?ml$/i.test(file)
  * @throws UsageError with the line
  */
 export function jsonOf(text: string): string {
+  return JSON.stringify(documentOf(text).value)
+}
+
+/** @throws UsageError with the line */
+export function documentOf(text: string): {
+  readonly document: Document
+  readonly lines: LineCounter
+  readonly value: unknown
+} {
   const lines = new LineCounter()
   const document = parseDocument(text, { lineCounter: lines })
   const [error] = document.errors
@@ -20,7 +29,7 @@ export function jsonOf(text: string): string {
   }
   refuseAliases(document, lines)
   try {
-    return JSON.stringify(document.toJS({ maxAliasCount: MOST_REPEATS }) ?? null)
+    return { document, lines, value: document.toJS({ maxAliasCount: MOST_REPEATS }) ?? null }
   } catch (cause) {
     if (!(cause instanceof ReferenceError)) throw cause
     throw new UsageError(`its aliases repeat one value more than ${MOST_REPEATS.toLocaleString('en')} times`, { cause })

@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { gzipSync } from 'node:zlib'
 import { describe, expect, test } from '@jest/globals'
@@ -11,6 +12,12 @@ test('prints what the manual shows', () => {
     /\$ cat update\.conf\n(.*?)\$ npx seatrial check-config update\.conf\n(.*?)\n```/s.exec(manual) ?? []
   const [checked] = checkConfig([{ kind: 'update.conf', name: 'update.conf', text }])
   expect(checked && configText(checked)).toBe(shown)
+})
+
+test('a byte-order mark is seen on standard input too', () => {
+  const typed = `cat | "${process.execPath}" src/cli/main.ts check-config --as update.conf -`
+  const env = { ...process.env, NODE_OPTIONS: '' }
+  expect(spawnSync(typed, { shell: true, input: '\uFEFFREBOOT_STRATEGY=off\n', env }).status).toBe(1)
 })
 
 describe('files inside of files', () => {
@@ -66,6 +73,22 @@ systemd:
       ['/etc/systemd/system/locksmithd.service.d/10.conf', 28, '[Service]'],
     ])
   })
+
+  const butane = (file: string) => `variant: flatcar\nstorage:\n  files:\n    - path: ${conf}\n      ${file}\n`
+
+  test.each([
+    ['below a comment', butane('contents: # ours\n        inline: |\n          A=1'), 'A=1'],
+    ['folded', butane('contents:\n        inline: >\n          A=1\n          B=2'), 'A=1 B=2'],
+    ['before a comment', butane('contents: { inline: "A=1\\n" } # why'), 'A=1'],
+    ['appended', butane('contents: { inline: "A=1\\n" }\n      append: [{ source: "data:,B%3D2" }]'), 'A=1\nB=2'],
+    ['encoded', `#cloud-config\nwrite_files:\n  - { path: ${conf}, encoding: b64, content: ${btoa('A=1')} }`, 'A=1'],
+    ['after a mark', `\uFEFF${ignition('data:,A%3D1')}`, 'A=1'],
+  ])('a text is what YAML makes of it: %s', (_, text, inner) =>
+    expect(embeddedIn(text)?.map((file) => file.text.trim())).toEqual([inner]),
+  )
+
+  test('a file whose text is elsewhere is not passed over', () =>
+    expect(() => embeddedIn(butane('contents: { local: ours.conf }'))).toThrow(`${conf} comes from ours.conf`))
 
   test('an update.conf is none of these', () => expect(embeddedIn('GROUP=beta\n')).toBeUndefined())
 })

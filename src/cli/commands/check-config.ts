@@ -1,6 +1,5 @@
 // `seatrial check-config FILE…`: what the daemons of a real machine make of its configuration, and where that is not what was meant.
 
-import { readFileSync } from 'node:fs'
 import { type Command, Option } from 'commander'
 import { checkConfig, type KnownFile } from '../../machine/conf/check.ts'
 import { type Checked, isFault } from '../../machine/conf/checked.ts'
@@ -9,7 +8,7 @@ import { MARK } from '../../machine/conf/written.ts'
 import { isZone } from '../../machine/window.ts'
 import { escapedInJson } from '../../reporting/printable.ts'
 import { EXIT, type ExitCode, UsageError } from '../exit.ts'
-import { readText } from '../read-text.ts'
+import { readWithBytes } from '../read-text.ts'
 import { print } from '../terminal.ts'
 import { embeddedIn } from './check-config-embedded.ts'
 import { configText } from './check-config-text.ts'
@@ -58,7 +57,7 @@ const asJson = (checks: readonly Checked[], good: boolean): object => ({
 /** The file, or the files that it holds. */
 function filesOf(path: string, as: ConfKind | undefined): readonly KnownFile[] {
   const text = textAsRead(path)
-  const inner = as === undefined ? embeddedIn(text) : undefined
+  const inner = as === undefined ? innerFilesOf(path, text) : undefined
   if (inner?.length === 0) throw new UsageError(`${path}: holds no update.conf, fleet.conf or TOML of zincati`)
   return (inner ?? [{ name: path, text }]).map((file) => {
     const kind = as ?? confKind(file)
@@ -67,12 +66,18 @@ function filesOf(path: string, as: ConfKind | undefined): readonly KnownFile[] {
   })
 }
 
+function innerFilesOf(path: string, text: string): ReturnType<typeof embeddedIn> {
+  try {
+    return embeddedIn(text)
+  } catch (cause) {
+    throw cause instanceof UsageError ? new UsageError(`${path}: ${cause.message}`, { cause }) : cause
+  }
+}
+
 /** With its byte-order mark, which the daemons read as well. */
 function textAsRead(path: string): string {
-  const file = path === '-' ? '/dev/stdin' : path
-  const text = readText(file)
-  if (path === '-') return text
-  const start = readFileSync(file).subarray(0, 3)
+  const { text, bytes } = readWithBytes(path === '-' ? '/dev/stdin' : path)
+  const start = bytes.subarray(0, 3)
   if (start.length > 1 && [0xfffe, 0xfeff].includes(start.readUInt16BE())) {
     throw new UsageError(`${path}: saved as UTF-16, of which the daemons read nothing: save it as UTF-8`)
   }

@@ -15,6 +15,7 @@ import { isServer } from '../../updates/engine/update-conf.ts'
 import { UsageError } from '../exit.ts'
 import { readText } from '../read-text.ts'
 import { paint, warn } from '../terminal.ts'
+import { holdsFiles } from './check-config-embedded.ts'
 
 /**
  * @param paths the least important first
@@ -32,7 +33,7 @@ export function configuredBy(paths: readonly string[], hasWindow: boolean): Part
 
 function fileAt(path: string): KnownFile {
   const file = { name: path, text: readText(path) }
-  const kind = confKind(file)
+  const kind = holdsFiles(file.text) ? undefined : confKind(file)
   if (kind === 'update.conf' || kind === 'zincati') return { ...file, kind }
   throw new UsageError(`${path}: expected an update.conf or a TOML file of zincati`)
 }
