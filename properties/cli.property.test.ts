@@ -160,6 +160,7 @@ describe('the command line', () => {
       () => ['hunt', '--invariant', 'nope'],
       /there is no invariant "nope", expected one of/,
     ],
+    ['a campaign without a queue', () => ['hunt', '--campaign', 'night'], /--campaign: expected --queue too/],
     [
       'a slip of one',
       () => ['hunt', '--invariant', 'etcd-quorm'],
@@ -191,6 +192,17 @@ describe('the command line', () => {
     expect(lines).toHaveLength(1)
     expect(lines[0]).toMatch(message)
     expect(stdout).toBe('')
+  })
+
+  test('a hunt for a promise that nothing puts to the test is undecided', () => {
+    const draws = ['--seed', '1', '--runs', '2', '--updates', 'never', '--fleet', 'never']
+    const { status, stdout } = seatrial('hunt', ...draws, '--invariant', 'updates-arrive')
+    expect([status, stdout]).toEqual([4, expect.stringContaining('no schedule of the hunt put it to the test')])
+  })
+
+  test('patience is refused in a shard, which looks at all of its schedules', () => {
+    const { status, stderr } = seatrial('hunt', '--seed', '1', '--shard', '2/2', '--patience', '5')
+    expect([status, stderr]).toEqual([2, expect.stringMatching(/--patience.* cannot be used with .*--shard/)])
   })
 
   test.each([['fly'], ['run'], ['run', 'x', '--world', 'mars'], ['hunt', '--seed', 'x'], ['hunt', '--seconds', '0']])(

@@ -95,7 +95,11 @@ async function build(
     .option('--seconds <number>', 'stop after so long (default: 10)', positive)
     .option('--first', 'stop at the first find')
     .addOption(new Option('--all', 'go on until the time is up, whatever is found').conflicts('first'))
-    .option('--patience <number>', 'stop once so many schedules have shown nothing new, however long it takes', some)
+    .addOption(
+      new Option('--patience <number>', 'stop once so many schedules have shown nothing new, however long it takes')
+        .argParser(some)
+        .conflicts(['first', 'shard']),
+    )
     .addOption(
       new Option('--every <steps>', 'draw none: look at every schedule of up to so many steps, on small clusters')
         .argParser(some)

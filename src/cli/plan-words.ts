@@ -1,6 +1,7 @@
 // A rollout's plan as a table and a picture.
 
 import type { Setting } from '../machine/setting.ts'
+import type { Topology } from '../machine/topology.ts'
 import type { GroupFigures, Spread } from '../planning/figures.ts'
 import type { Plan } from '../planning/plan.ts'
 import { count, spell } from '../reporting/time-words.ts'
@@ -13,7 +14,7 @@ export function printPlan({ topology }: Setting, plans: readonly Plan[]): void {
     `A release reaches ${count(topology.machines.length, 'machine')}, in ${count(first.rollouts, 'simulated rollout')} from any time of the week.`,
   )
   print()
-  const rows = plans.flatMap((plan) => plan.groups.map((group) => rowOf(plan, group)))
+  const rows = plans.flatMap((plan) => plan.groups.map((group) => rowOf(plan, group, topology)))
   table([
     ['group', 'at once', 'half have it', 'all have it', 'longest wait for others', 'left when the window closed'],
     ...rows,
@@ -45,9 +46,13 @@ const atOnce = ({ max = 1 }: Plan): string => String(max)
 
 const nameOf = (group: string): string => (group === '' ? 'default' : group)
 
-const rowOf = (plan: Plan, { group, machines, half, all, wait, left, hasWindows }: GroupFigures): readonly string[] => [
+const rowOf = (
+  plan: Plan,
+  { group, machines, half, all, wait, left, hasWindows }: GroupFigures,
+  { machines: specs }: Topology,
+): readonly string[] => [
   `${nameOf(group)} (${machines})`,
-  atOnce(plan),
+  specs.some((spec) => spec.group === group && spec.strategy === 'reboot') ? 'no limit' : atOnce(plan),
   times(half, plan),
   times(all, plan),
   wait.most === 0 ? 'none' : times(wait, plan),
@@ -67,7 +72,8 @@ function after(ms: number): string {
   if (ms === Infinity) return 'never'
   if (ms === 0) return 'none'
   if (ms < 2 * DAY_MS) return spell(Math.round(ms / 60_000) * 60_000 || ms)
-  return `${Math.floor(ms / DAY_MS)} days ${Math.round((ms % DAY_MS) / 3_600_000)} h`
+  const hours = Math.round(ms / 3_600_000)
+  return `${Math.floor(hours / 24)} days ${hours % 24} h`
 }
 
 function table(rows: readonly (readonly string[])[]): void {

@@ -61,13 +61,18 @@ export async function huntCommand(options: HuntCommandOptions, command?: Command
   // V8 makes objects old at once where their like have lived long. Those of a trial all end with it, and would keep each other.
   setFlagsFromString('--no-allocation-site-pretenuring')
   const { invariant, queue } = options
-  if (options.join && queue === undefined)
-    throw new UsageError('--join: expected --queue too, the address of a Redis server')
+  const isTyped = (name: string): boolean => command?.getOptionValueSource(name) === 'cli'
+  if ((options.join || isTyped('campaign')) && queue === undefined) {
+    throw new UsageError(`--${options.join ? 'join' : 'campaign'}: expected --queue too, the address of a Redis server`)
+  }
   const campaign = queue === undefined ? undefined : await import('./campaign.ts')
   if (campaign && queue !== undefined && options.join) return campaign.joinCommand({ ...options, queue })
   const unknown = noSuchPromise(invariant, await ownPromises())
   if (unknown !== undefined) throw new UsageError(unknown)
   const own = options.topology === undefined ? undefined : await clusterOf(options.topology)
+  for (const name of own ? ['updates', 'fleet'].filter(isTyped) : []) {
+    warn(`${paint.yellow('left out')} --${name}, which is about drawn machines: those of --topology are as they are`)
+  }
   if (own) refuse(options.topology ?? '', channelSlips(own.topology, CHANNEL_ORDER))
   const unitFiles = options.units === undefined ? own?.unitFiles : readUnits(options.units)
   if (unitFiles && (own ? !hasFleet(own.topology) : options.fleet === 'never')) {

@@ -1,7 +1,7 @@
 // `seatrial init compose.yaml`: writes the first commands of a workload for the services of a compose file. They ask each published
 // port for a connection: a trial can begin with that, and whoever knows the services says more in them.
 
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
+import { chmodSync, existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Project } from '../../containers/compose/project.ts'
 import { readProject } from '../../containers/compose/read.ts'
@@ -9,6 +9,8 @@ import { addressesOf } from '../../containers/workload/addresses.ts'
 import { hostFiles } from '../containers/host-files.ts'
 import { ownVariables, toldPlainly } from '../containers/services.ts'
 import { EXIT, type ExitCode, UsageError } from '../exit.ts'
+import { reasonOf } from '../replace-file.ts'
+import { typed } from '../results.ts'
 import { print } from '../terminal.ts'
 
 const HELPER = 'helper_ports.mjs'
@@ -31,11 +33,16 @@ export async function initWorkload(
       `${compose.join(', ')}: no service has published TCP ports, by which commands of this host could ask it; expected some, such as ports: [80]`,
     )
   }
-  mkdirSync(folder, { recursive: true })
-  for (const [name, text] of Object.entries(commandsFor(ports))) {
-    writeFileSync(join(folder, name), text, { mode: name === HELPER ? 0o644 : 0o755 })
+  try {
+    mkdirSync(folder, { recursive: true })
+    for (const [name, text] of Object.entries(commandsFor(ports))) {
+      writeFileSync(join(folder, name), text)
+      chmodSync(join(folder, name), name === HELPER ? 0o644 : 0o755) // also of one that was there
+    }
+  } catch (cause) {
+    throw new UsageError(`${folder}: cannot be written (${reasonOf(cause)})`, { cause })
   }
-  const given = `${compose.map((path) => `--compose ${path}`).join(' ')} --workload ${folder}`
+  const given = `${compose.map((path) => `--compose ${typed(path)}`).join(' ')} --workload ${typed(folder)}`
   print(`${folder} is written: two commands that ask ${ports.join(', ')}. Change them as you like. Next:`)
   print(`  npx seatrial run ${given}    do your services work at all?`)
   print(`  npx seatrial hunt ${given}   what breaks them?`)

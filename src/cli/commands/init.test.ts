@@ -107,6 +107,7 @@ test('for a compose file it writes commands that ask its ports, and know who doe
 test('a compose file that nobody could ask, or beside what is about machines, is refused', async () => {
   writeFileSync(at('mute.yaml'), 'services:\n  web: { image: i }\n')
   await expect(init(at('mute.yaml'), '--out', at('none'))).rejects.toThrow('no service has published TCP ports')
+  await expect(init(at('compose.yaml'), '--out', at('mute.yaml/x'))).rejects.toThrow('cannot be written')
   await expect(init(at('mute.yaml'), '--workers', '3')).rejects.toThrow('--workers is about machines')
   await expect(init(at('mute.yaml'), '--out', folder)).rejects.toThrow('--force writes into it')
 })

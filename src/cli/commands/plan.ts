@@ -110,6 +110,8 @@ async function settingOf(given: string | undefined, { members, workers, window, 
 
 /** As `seatrial init` writes it. */
 function clusterWith(etcd = 3, workers = 10, window?: string): Setting {
+  if (workers === 0 && window !== undefined)
+    throw new UsageError('--window: is that of the workers, and there are none')
   const app = { machines: workers, ...(window !== undefined && { window }) }
   const groups = { ...(etcd > 0 && { etcd }), ...(workers > 0 && { app }) }
   try {

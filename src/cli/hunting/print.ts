@@ -23,8 +23,8 @@ export function printHunt(
   const { tally } = outcome
   switch (outcome.kind) {
     case 'held':
-      // every schedule has broken a promise, though not the one that was looked for
-      if (result.judgement.verdict === 'violated') print(render(result, 'terminal').trimEnd())
+      // none says anything, or each has broken a promise, though not the one that was looked for
+      if (result.judgement.verdict !== 'holds') print(render(result, 'terminal').trimEnd())
       printHeld(tally, ended === 'interrupted' ? ', until it was interrupted' : '', own)
       if (tally.covered) print(`${paint.dim('whole')}    ${coverage(tally.covered, sought)}`)
       break
