@@ -14,15 +14,21 @@ export function jsonOf(text: string): string {
   return JSON.stringify(documentOf(text).value)
 }
 
-/** @throws UsageError with the line */
-export function documentOf(text: string): {
+/**
+ * @param isLenient as Butane and cloud-init are: a later key replaces an earlier one, and a second document is not read
+ * @throws UsageError with the line
+ */
+export function documentOf(
+  text: string,
+  isLenient = false,
+): {
   readonly document: Document
   readonly lines: LineCounter
   readonly value: unknown
 } {
   const lines = new LineCounter()
-  const document = parseDocument(text, { lineCounter: lines })
-  const [error] = document.errors
+  const document = parseDocument(text, { lineCounter: lines, uniqueKeys: !isLenient, logLevel: 'error' })
+  const error = document.errors.find(({ code }) => !isLenient || code !== 'MULTIPLE_DOCS')
   if (error) {
     const [what = ''] = error.message.split(' at line')
     throw new UsageError(`line ${error.linePos?.[0].line ?? 1}: ${OWN_WORDS[error.code] ?? what}`, { cause: error })

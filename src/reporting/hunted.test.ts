@@ -91,6 +91,13 @@ test('no report of a hunt says less than it knows', () => {
   }
 })
 
+test('shards for a promise that none of them has judged are undecided together', () => {
+  const options = '--invariant reboot-limit'
+  const both = [1, 2].map((index) => hunted([share({ options, of: 2, done: [index] })], [held]))
+  const verdicts = [both[0]!, joinHunts(both)].map((each) => resultOfHunt(each)?.judgement.verdict)
+  expect(verdicts).toEqual(['holds', 'undecided'])
+})
+
 test('what is missing is said, and is never green', () => {
   const [first, second] = shards as [Hunted, Hunted]
   const alone = joinHunts([first, hunted([share({ cut: [2] })], [held])], ['shards/4: cannot be read'])

@@ -97,7 +97,7 @@ export function eachBug(runs: readonly RunResult[]): readonly RunResult[] {
  */
 export function resultOfHunt({ hunt, runs: [shown] }: Hunted): RunResult | undefined {
   if (!shown) return undefined
-  if (hunt.missing === undefined) return { ...shown, hunt }
+  if (hunt.missing === undefined) return { ...shown, hunt, judgement: ifNeverJudged(shown.judgement, hunt) }
   const { judgement } = shown
   const whole = {
     id: WHOLE,
@@ -113,6 +113,21 @@ export function resultOfHunt({ hunt, runs: [shown] }: Hunted): RunResult | undef
       assumptions: [...judgement.assumptions, whole],
     },
   }
+}
+
+/** A hunt for one promise says nothing where no schedule put that to the test. Beside a shard the others may have. */
+function ifNeverJudged(
+  judgement: RunResult['judgement'],
+  { shares = [], judged = {} }: HuntSummary,
+): RunResult['judgement'] {
+  const sought = shares.flatMap(({ options, of, done }) =>
+    done.length === of ? (/--invariant (\S+)/.exec(options)?.[1] ?? []) : [],
+  )
+  const never = sought.filter((id) => (judged[id] ?? 0) === 0)
+  if (judgement.verdict !== 'holds' || never.length === 0) return judgement
+  const verdict = { kind: 'undecided', why: 'no schedule of the hunt put it to the test' } as const
+  const invariants = judgement.invariants.map((each) => (never.includes(each.id) ? { ...each, verdict } : each))
+  return { ...judgement, verdict: 'undecided', invariants }
 }
 
 /** The run alone, as it was before `resultOfHunt`. */

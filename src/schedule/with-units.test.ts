@@ -31,13 +31,12 @@ test('units are started at the beginning, two instances of a template', () => {
   expect(withUnits(schedule([]), [DB])?.steps[0]?.when).toEqual({ at: 0 })
 })
 
-test('or those that have files of their own', () => {
-  const steps = withUnits(schedule([]), [
-    WEB,
-    { ...WEB, name: 'web@80.service' },
-    { ...WEB, name: 'side@.service' },
-  ])?.steps
-  expect(steps).toMatchObject([{ unit: 'web@80.service' }, { unit: 'side@80.service' }])
+test('or those that have files of their own, and so has their sidekick', () => {
+  const side = { name: 'side@.service', text: 'MachineOf=web@%i.service' }
+  const files = [WEB, { ...WEB, name: 'web@80.service' }, side, { ...WEB, name: 'other@.service' }]
+  expect(withUnits(schedule([]), files)?.steps).toMatchObject(
+    ['web@80', 'side@80', 'other@1', 'other@2'].map((name) => ({ unit: `${name}.service` })),
+  )
 })
 
 test('or those instances that the schedule names', () =>

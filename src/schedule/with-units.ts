@@ -23,15 +23,22 @@ export function withUnits(schedule: Schedule, files: readonly DrawnUnit[]): Sche
   })
   const named = new Set(steps.flatMap((step) => ('unit' in step ? [step.unit] : [])))
   const brought = new Set(steps.flatMap((step) => ('file' in step && step.file !== undefined ? [step.unit] : [])))
-  const ofFiles = new Set(files.flatMap(({ name }) => /@(.+)\.\w+$/.exec(name)?.[1] ?? []))
+  const instancesAmong = (template: string): readonly string[] =>
+    files.flatMap(({ name }) => (name !== template && templateOf(name) === template ? [name] : []))
   const started = files.flatMap((file) => {
     if (templateOf(file.name) !== file.name) return [file]
     const own = [...named].filter((unit) => unit !== file.name && templateOf(unit) === file.name)
     if (own.length > 0) return own.map((name) => ({ name, text: file.text }))
-    if (files.some(({ name }) => name !== file.name && templateOf(name) === file.name)) return []
-    // a sidekick has the instances of the unit that it goes with
-    if (ofFiles.size === 0) return instancesOf([file], INSTANCES)
-    return [...ofFiles].map((instance) => ({ name: file.name.replace('@', () => `@${instance}`), text: file.text }))
+    if (instancesAmong(file.name).length > 0) return []
+    // a sidekick has the instances of the unit that it names
+    const theirs = files.flatMap(({ name }) =>
+      file.text.includes(name.replace('@.', '@%i.')) ? instancesAmong(name) : [],
+    )
+    if (theirs.length === 0) return instancesOf([file], INSTANCES)
+    const names = new Set(
+      theirs.map((name) => file.name.replace('@', () => name.slice(name.indexOf('@'), name.lastIndexOf('.')))),
+    )
+    return [...names].map((name) => ({ name, text: file.text }))
   })
   const starts = started
     .filter(({ name }) => !brought.has(name))

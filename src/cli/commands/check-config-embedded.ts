@@ -13,7 +13,8 @@ const WANTED =
 
 /** What is not as expected is the business of Butane, which refuses it. */
 const TEXT = z.string().optional().catch(undefined)
-const listOf = <T extends z.ZodType>(item: T) => z.array(item).catch([])
+/** An entry that is none keeps its place, by which the lines of the others are found. */
+const listOf = <T extends z.ZodType>(item: T) => z.array(item.catch(() => item.parse({}))).catch([])
 
 const RESOURCE = z.object({
   inline: TEXT,
@@ -22,9 +23,14 @@ const RESOURCE = z.object({
   local: TEXT,
   remote: z.unknown().optional(),
 })
-const DROP_IN = z.object({ name: TEXT, contents: TEXT, content: TEXT })
+const DROP_IN = z.object({ name: TEXT, contents: TEXT, content: TEXT, contents_local: TEXT })
+const WRITTEN = listOf(z.object({ path: TEXT, content: z.instanceof(Uint8Array).or(TEXT), encoding: TEXT }))
 const UNITS = z
-  .object({ units: listOf(z.object({ name: TEXT, dropins: listOf(DROP_IN), 'drop-ins': listOf(DROP_IN) })) })
+  .object({
+    units: listOf(
+      z.object({ name: TEXT, dropins: listOf(DROP_IN), 'drop-ins': listOf(DROP_IN), drop_ins: listOf(DROP_IN) }),
+    ),
+  })
   .catch({ units: [] })
 
 const CONFIG = z.object({
@@ -32,7 +38,8 @@ const CONFIG = z.object({
     .object({ files: listOf(z.object({ path: TEXT, contents: RESOURCE.catch({}), append: listOf(RESOURCE) })) })
     .catch({ files: [] }),
   systemd: UNITS,
-  write_files: listOf(z.object({ path: TEXT, content: TEXT, encoding: TEXT })),
+  write_files: WRITTEN,
+  'write-files': WRITTEN,
   coreos: UNITS,
 })
 
@@ -40,7 +47,7 @@ const CONFIG = z.object({
 export const holdsFiles = (text: string): boolean =>
   /^\s*\{/.test(text)
     ? /"ignition"\s*:/.test(text)
-    : /^\uFEFF?(?:variant:|#cloud-config|ignition:|storage:|write_files:)/m.test(text)
+    : /^\uFEFF?(?:variant:|#cloud-config|ignition:|storage:|write[_-]files:)/m.test(text)
 
 /**
  * Undefined: it is no such file. Line numbers are those of the outer file where it has the text as it is.
@@ -48,7 +55,7 @@ export const holdsFiles = (text: string): boolean =>
  */
 export function embeddedIn(text: string): readonly ConfFile[] | undefined {
   if (!holdsFiles(text)) return undefined
-  const { document, lines, value } = documentOf(text)
+  const { document, lines, value } = documentOf(text, true)
   const config = CONFIG.parse(typeof value === 'object' && !Array.isArray(value) ? { ...value } : {})
   /** The text, moved down to the lines where it stands. */
   const placed = (inner: string, ...path: readonly (string | number)[]): string => {
@@ -58,23 +65,31 @@ export function embeddedIn(text: string): readonly ConfFile[] | undefined {
     return '\n'.repeat(node.type?.startsWith('BLOCK') === true ? line : line - 1) + inner
   }
   const stored = config.storage.files.flatMap(({ path = '', contents, append }, index) => {
-    const parts = WANTED.test(path) ? [contents, ...append].flatMap((part) => textOf(path, part) ?? []) : []
-    return parts.length === 0
+    const parts = WANTED.test(path) ? [contents, ...append].map((part) => textOf(path, part)) : []
+    // what is appended goes on from the lines of the first part
+    const first = parts.findIndex((part) => part !== undefined)
+    const field = first === 0 ? ['contents'] : ['append', first - 1]
+    return first < 0
       ? []
-      : [{ name: path, text: placed(parts.join(''), 'storage', 'files', index, 'contents', 'inline') }]
+      : [{ name: path, text: placed(parts.join(''), 'storage', 'files', index, ...field, 'inline') }]
   })
-  const written = config.write_files.flatMap(({ path = '', content, encoding }, index) => {
-    if (!WANTED.test(path) || content === undefined) return []
-    if (encoding === undefined) return [{ name: path, text: placed(content, 'write_files', index, 'content') }]
-    const bytes = (): Buffer => Buffer.from(content, /b(?:ase)?64/.test(encoding) ? 'base64' : 'utf8')
-    return [{ name: path, text: unpacked(path, bytes, encoding.startsWith('gz')) }]
-  })
+  const written = (['write_files', 'write-files'] as const).flatMap((list) =>
+    config[list].flatMap(({ path = '', content, encoding = '' }, index) => {
+      if (!WANTED.test(path) || content === undefined) return []
+      const [isBase64, isCompressed] = [/b(?:ase)?64/.test(encoding), encoding.startsWith('gz')]
+      const isText = typeof content === 'string'
+      if (isText && !isBase64 && !isCompressed) return [{ name: path, text: placed(content, list, index, 'content') }]
+      const bytes = (): Buffer => (isText ? Buffer.from(content, isBase64 ? 'base64' : 'utf8') : Buffer.from(content))
+      return [{ name: path, text: unpacked(path, bytes, isCompressed) }]
+    }),
+  )
   const dropIns = DROP_IN_FIELDS.flatMap(([section, list, field]) =>
     config[section].units.flatMap((unit, index) =>
-      (unit.name === 'locksmithd.service' ? unit[list] : []).map((one, at) => ({
-        name: `${DROP_INS}${one.name ?? ''}`,
-        text: placed(one[field] ?? '', section, 'units', index, list, at, field),
-      })),
+      (unit.name === 'locksmithd.service' ? unit[list] : []).map((one, at) => {
+        const name = `${DROP_INS}${one.name ?? ''}`
+        if (one.contents_local !== undefined) refuseElsewhere(name, one.contents_local)
+        return { name, text: placed(one[field] ?? '', section, 'units', index, list, at, field) }
+      }),
     ),
   )
   return [...stored, ...written, ...dropIns]
@@ -84,6 +99,7 @@ export function embeddedIn(text: string): readonly ConfFile[] | undefined {
 const DROP_IN_FIELDS = [
   ['systemd', 'dropins', 'contents'],
   ['coreos', 'drop-ins', 'content'],
+  ['coreos', 'drop_ins', 'content'],
 ] as const
 
 /** Undefined: it has none. */
@@ -91,14 +107,15 @@ function textOf(
   path: string,
   { inline, source, compression, local, remote }: z.infer<typeof RESOURCE>,
 ): string | undefined {
-  if (inline !== undefined || (source ?? local ?? remote) === undefined) return inline
+  if (inline !== undefined || (source || local || remote) === undefined) return inline
   const [, base64, data] = /^data:[^,]*?(;base64)?,(.*)$/s.exec(source ?? '') ?? []
-  if (data === undefined) {
-    const where = local ?? source ?? 'another place'
-    throw new UsageError(`${path} comes from ${where}: check that file, or what Butane makes of this one`)
-  }
+  if (data === undefined) return refuseElsewhere(path, local || source || 'another place')
   const bytes = (): Buffer => Buffer.from(decodeURIComponent(data), base64 === undefined ? 'utf8' : 'base64')
   return unpacked(path, bytes, compression === 'gzip')
+}
+
+function refuseElsewhere(path: string, where: string): never {
+  throw new UsageError(`${path} comes from ${where}: check that file, or what Butane makes of this one`)
 }
 
 function unpacked(path: string, bytes: () => Buffer, isCompressed: boolean): string {

@@ -82,6 +82,12 @@ systemd:
     ['before a comment', butane('contents: { inline: "A=1\\n" } # why'), 'A=1'],
     ['appended', butane('contents: { inline: "A=1\\n" }\n      append: [{ source: "data:,B%3D2" }]'), 'A=1\nB=2'],
     ['encoded', `#cloud-config\nwrite_files:\n  - { path: ${conf}, encoding: b64, content: ${btoa('A=1')} }`, 'A=1'],
+    ['beside an entry that is none', `${butane('contents: { inline: A=1 }')}    -\n---\n`, 'A=1'],
+    [
+      'in the other spelling, binary, beside a key that stands twice',
+      `#cloud-config\na: 1\na: 2\nwrite-files:\n  - { path: ${conf}, encoding: gzip, content: !!binary ${gzipSync('A=1').toString('base64')} }`,
+      'A=1',
+    ],
     ['after a mark', `\uFEFF${ignition('data:,A%3D1')}`, 'A=1'],
   ])('a text is what YAML makes of it: %s', (_, text, inner) =>
     expect(embeddedIn(text)?.map((file) => file.text.trim())).toEqual([inner]),

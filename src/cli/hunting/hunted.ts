@@ -3,7 +3,6 @@
 import { createHash } from 'node:crypto'
 import type { Caught, HuntOutcome } from '../../harness/hunt.ts'
 import type { Timed } from '../../harness/hunter.ts'
-import { undecided } from '../../invariants/invariant.ts'
 import { eachBug, findsOf, type Hunted } from '../../reporting/hunted.ts'
 import type { HuntEnd, Origin, RunResult } from '../../reporting/result.ts'
 import { type About, resultOf } from '../results.ts'
@@ -13,7 +12,7 @@ type AboutHunt = Omit<About, 'wallMs' | 'origin' | 'hunt'>
 
 export function huntedOf(outcome: HuntOutcome, ended: HuntEnd, job: HuntJob, about: AboutHunt): Hunted {
   const { tally } = outcome
-  const runs = runsOf(outcome, job.seed, about).map((run) => ifNeverJudged(run, outcome, job))
+  const runs = runsOf(outcome, job.seed, about)
   const { index, of } = job.shard ?? { index: 1, of: 1 }
   const isCut = ended === 'interrupted' || ended === 'harness-fault'
   const share = {
@@ -57,15 +56,6 @@ function runsOf(outcome: HuntOutcome, seed: number, about: AboutHunt): readonly 
     case 'found':
       return eachBug([outcome, ...(outcome.others ?? [])].map(bug))
   }
-}
-
-/** A hunt for one promise says nothing where no schedule put that to the test. Of a shard the others may have. */
-function ifNeverJudged(run: RunResult, { kind, tally }: HuntOutcome, { invariant, shard }: HuntJob): RunResult {
-  if (kind !== 'held' || invariant === undefined || shard || (tally.judged[invariant] ?? 0) > 0) return run
-  if (run.judgement.verdict !== 'holds') return run
-  const verdict = undecided('no schedule of the hunt put it to the test')
-  const invariants = run.judgement.invariants.map((each) => (each.id === invariant ? { ...each, verdict } : each))
-  return { ...run, judgement: { ...run.judgement, verdict: 'undecided', invariants } }
 }
 
 /** All that decides which schedules are drawn, and on what they run, but for the seed. Of files a digest will do. */

@@ -61,11 +61,12 @@ export class Field {
     return /^\d{1,15}$/.test(text) ? Number(text) : this.fail('a whole number')
   }
 
-  /** Of a file. As Compose takes a number: octal where it begins with 0, so 292 is 0444. */
+  /** Of a file. A text is octal, and a number where it begins with 0: 292 is 0444. */
   mode(): number {
     const expected = 'a mode like 0440'
-    const [, octal, decimal] = /^(?:0o?([0-7]{0,4})|([1-9]\d{0,3}))$/.exec(this.text(expected)) ?? this.fail(expected)
-    return decimal === undefined ? Number.parseInt(`0${octal}`, 8) : Number(decimal)
+    const text = this.text(expected)
+    if (this.tree.kind === 'text' && this.tree.isNumber && !text.startsWith('0')) return this.count()
+    return Number.parseInt(/^(?:0o)?([0-7]{1,5})$/.exec(text)?.[1] ?? this.fail(expected), 8)
   }
 
   amount(): number {

@@ -233,12 +233,12 @@ test('a file that is included has its own variables, the later over the earlier'
 
 test('a secret need be no text, and a folder called .env has no variables', () => {
   const { services } = read({
-    '/shop/compose.yaml': `services: { web: { image: i, secrets: [key, { source: word, mode: 0o440 }] } }
+    '/shop/compose.yaml': `services: { web: { image: i, secrets: [key, { source: word, mode: 0o440 }, { source: word, target: b, mode: "440" }] } }
 secrets: { key: { file: key.p12 }, word: { content: w } }`,
     '/shop/key.p12': '\0',
     '/shop/.env/bin/python': '',
   })
-  expect(services[0]?.files).toMatchObject([{ source: '/shop/key.p12' }, { mode: 0o440 }])
+  expect(services[0]?.files).toMatchObject([{ source: '/shop/key.p12' }, { mode: 0o440 }, { mode: 0o440 }])
 })
 
 test.each([

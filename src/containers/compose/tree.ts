@@ -22,7 +22,7 @@ export type Tree = Place & {
   /** What it does to the value that it overrides, if anything but the usual. */
   readonly tag?: 'reset' | 'override'
 } & (
-    | { readonly kind: 'text'; readonly text: string }
+    | { readonly kind: 'text'; readonly text: string; readonly isNumber?: boolean }
     | { readonly kind: 'nothing' }
     | { readonly kind: 'list'; readonly items: readonly Tree[] }
     | { readonly kind: 'mapping'; readonly entries: ReadonlyMap<string, Tree> }
@@ -120,7 +120,7 @@ class TreeMaker {
     // a whole number as it is written: it may be a password of twenty digits, or begin with 0
     const written = isScalar(node) && typeof value === 'number' && /^[-+]?\d+$/.test(node.source ?? '') && node.source
     const text = typeof value === 'string' ? value : written || octal(node) || JSON.stringify(value)
-    return { ...at, kind: 'text', text: this.#filled(text, place) }
+    return { ...at, kind: 'text', text: this.#filled(text, place), isNumber: typeof value === 'number' }
   }
 
   #entries(pairs: readonly Pair[], place: Place, level: number): ReadonlyMap<string, Tree> {
