@@ -33,16 +33,20 @@ export function* drain(parts: FleetParts): Program<void> {
 
 function* stopAll(parts: FleetParts, memory: AgentMemory): Program<void> {
   const { manager, config } = parts
-  for (const unit of manager.units()) if (!isAtRest(unit)) yield* manager.stop(unit.name)
+  for (const unit of manager.units()) if (!isDone(manager, unit)) yield* manager.stop(unit.name)
   yield* untilAllStopped(parts, config.tuning.drainMs, () => giveBackStopped(parts, memory))
 }
+
+/** A unit whose start waits for others looks at rest, and would run later. */
+const isDone = (manager: UnitManager, unit: ManagedUnit): boolean =>
+  isAtRest(unit) && manager.isStarting?.(unit.name) !== true
 
 /** @param each runs at the beginning, and whenever a unit has changed */
 function* untilAllStopped({ manager }: FleetParts, withinMs: number, each?: () => Program<void>): Program<void> {
   const changes = manager.subscribe()
   const deadline = (yield* now()) + withinMs
   for (;;) {
-    const isLast = manager.units().every(isAtRest) // before `each`, which takes its time: more may stop meanwhile
+    const isLast = manager.units().every((unit) => isDone(manager, unit)) // before `each`, which takes its time: more may stop meanwhile
     if (each) yield* each()
     const left = deadline - (yield* now())
     if (left <= 0 || isLast) return
@@ -69,7 +73,7 @@ function* hasStoppedForGood(manager: UnitManager, name: UnitName): Program<boole
   const isOver = (): boolean => {
     const { units, awaited } = lookAt(manager.units())
     const here = units.get(name)
-    return here === undefined || (isAtRest(here) && !awaited.has(name))
+    return here === undefined || (isDone(manager, here) && !awaited.has(name))
   }
   if (!isOver()) return false
   if (!lookAt(manager.units()).named.has(name)) return true
