@@ -31,8 +31,12 @@ export function* isItsTurn({ spec: { after = [] }, os }: Pick<MachineContext, 's
   })
 }
 
-/** When the machine last checked, or said how its update goes. */
-const heardAt = ({ lastCheckAt, history: [last] }: Instance): number => Math.max(lastCheckAt, last?.at ?? 0)
+/** Word of these may be held up on its way, and come when the machine has long run the release, on another track. */
+const PROGRESS: ReadonlySet<Instance['status']> = new Set(['Downloading', 'Downloaded', 'Installed'])
+
+/** When the machine last checked, was granted an update, or said how that ended. */
+const heardAt = ({ lastCheckAt, grantedAt = 0, history }: Instance): number =>
+  Math.max(lastCheckAt, grantedAt, history.find(({ status }) => !PROGRESS.has(status))?.at ?? 0)
 
 /** What is installed and has not been booted, as the engine's file has it: also while that is replaced by something newer. */
 function* waitingRelease(running: SlotName): Program<string | undefined> {
