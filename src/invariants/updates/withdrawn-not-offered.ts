@@ -37,6 +37,10 @@ export const withdrawnNotOffered: Invariant = {
   judge: (view) => both(each(answersAfter(view), offeredAllTheSame), () => each(barredOffers(view), (offer) => offer)),
 }
 
+/** A machine that does not take an offer may have told the server why, by a second call, before it notes the answer. */
+const decidedSince = ({ tuning }: View, at: number, why: string | undefined): number =>
+  at - (why === undefined ? 1 : 2) * tuning.callTimeoutMs
+
 function offeredAllTheSame({ checked, withdrawn }: Answer): Violation | undefined {
   const { machine, result, version, at, id } = checked
   if (result !== 'update' || version !== withdrawn.version) return undefined
@@ -50,7 +54,7 @@ function* barredOffers(view: View): Generator<Violation> {
   if (!versions.some(({ catalogue }) => catalogue?.packages.some((each) => each.blacklistedChannels))) return
   const upTo = (at: number): number => countWhere(versions, ({ event }) => (event?.at ?? -Infinity) <= at)
   for (const { machine, track, result, version = '', why, at, id } of eventsOf(view, 'update.checked')) {
-    const decidedFrom = at - view.tuning.callTimeoutMs
+    const decidedFrom = decidedSince(view, at, why)
     if (result !== 'update' || why === GOES_ON || stoodStill(view, machine, decidedFrom, at)) continue
     const known = versions.slice(upTo(decidedFrom) - 1, upTo(heardBy(view, at)))
     if (!known.every(({ catalogue }) => catalogue && isBarred(catalogue, track, version))) continue
@@ -73,7 +77,7 @@ function* answersAfter(view: View): Generator<Answer> {
     const about = result === 'update' ? version : offered.get(machine)
     if (about !== undefined && result === 'update') offered.set(machine, about)
     const withdrawn = withdrawals.get(about ?? '')
-    const decidedFrom = at - view.tuning.callTimeoutMs
+    const decidedFrom = decidedSince(view, at, why)
     if (withdrawn === undefined || withdrawn.at >= decidedFrom || stoodStill(view, machine, decidedFrom, at)) continue
     yield { checked, withdrawn }
   }
