@@ -10,6 +10,7 @@ import type { View } from '../invariants/history/view.ts'
 import { invariants } from '../invariants/index.ts'
 import { type Counted, type Invariant, violated } from '../invariants/invariant.ts'
 import { suggestion } from '../machine/meant.ts'
+import { stackOf } from './exit.ts'
 
 const VERDICT = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('holds'), judged: z.int().min(0) }),
@@ -66,7 +67,7 @@ function checkedPromise(one: Invariant): Invariant {
       const verdict = VERDICT.safeParse(one.judge(view)).data
       return verdict ?? failed('gave no verdict, expected what each, held, violated or undecided return')
     } catch (error) {
-      const [what, where] = (error instanceof Error ? (error.stack ?? error.message) : String(error)).split(/\n +at /)
+      const [what, where] = stackOf(error).split(/\n +at /)
       return failed(`threw ${what}${where === undefined ? '' : `, at ${where}`}`)
     }
   }
