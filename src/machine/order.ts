@@ -1,7 +1,7 @@
 // Machines that come after others: they reboot into a release only once those run it. What each of the others runs is in the store,
 // where the update server keeps it, and a machine says so only once its boot was good.
 
-import type { MachineId, SlotName } from '../history/event.ts'
+import type { SlotName } from '../history/event.ts'
 import type { Program } from '../runtime/operation.ts'
 import { prefixEnd, range } from '../store/contract.ts'
 import { EngineMemory } from '../updates/engine/memory.ts'
@@ -11,32 +11,22 @@ import { INSTANCES_PREFIX } from '../updates/server/keys.ts'
 import { isNewer } from '../updates/version.ts'
 import type { MachineContext } from './platform.ts'
 
-/** Whether all that come first run the release that the machine would boot. False also where the store does not say. */
+/** Whether all that come first have run the release that the machine would boot. False also where the store does not say. */
 export function* isItsTurn({ spec: { after = [] }, os }: Pick<MachineContext, 'spec' | 'os'>): Program<boolean> {
   const next = os && (yield* waitingRelease(os.slot))
   if (next === undefined) return true // it reboots for another reason
   const read = yield* range({ key: INSTANCES_PREFIX, rangeEnd: prefixEnd(INSTANCES_PREFIX) })
   if (read.kind !== 'ok') return false
-  const known = new Map<MachineId, Instance>()
-  for (const { key, value } of read.value.kvs) {
-    const instance = readable(key, value)
-    if (instance === undefined) continue
-    // one that has changed its channel is in the store twice
-    const before = known.get(instance.machine)
-    if (before === undefined || heardAt(instance) >= heardAt(before)) known.set(instance.machine, instance)
-  }
-  return after.every((first) => {
-    const runs = known.get(first)?.version
-    return runs !== undefined && !isNewer(next, runs)
-  })
+  // One that has changed its channel is in the store twice, and word that is held up may come to either. Any will do: none has a
+  // release that the machine did not run.
+  const haveRun = new Set(
+    read.value.kvs.flatMap(({ key, value }) => {
+      const instance = readable(key, value)
+      return instance === undefined || isNewer(next, instance.version) ? [] : [instance.machine]
+    }),
+  )
+  return after.every((first) => haveRun.has(first))
 }
-
-/** Word of these may be held up on its way, and come when the machine has long run the release, on another track. */
-const PROGRESS: ReadonlySet<Instance['status']> = new Set(['Downloading', 'Downloaded', 'Installed'])
-
-/** When the machine last checked, was granted an update, or said how that ended. */
-const heardAt = ({ lastCheckAt, grantedAt = 0, history }: Instance): number =>
-  Math.max(lastCheckAt, grantedAt, history.find(({ status }) => !PROGRESS.has(status))?.at ?? 0)
 
 /** What is installed and has not been booted, as the engine's file has it: also while that is replaced by something newer. */
 function* waitingRelease(running: SlotName): Program<string | undefined> {

@@ -60,7 +60,7 @@ export const topologySchema = z.strictObject({
           .array(machineId)
           .min(1)
           .optional()
-          .describe('Machines that come first: it reboots into a release only once they run it. Absent: none'),
+          .describe('Machines that come first: it reboots into a release only once they have run it. Absent: none'),
         bootMs: ms.optional().describe('How long it takes to boot. Absent: as long as the times say'),
         soakMs: ms
           .optional()

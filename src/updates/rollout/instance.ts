@@ -78,8 +78,8 @@ export type CheckedIn =
 
 /**
  * Registers a machine, or refreshes what is known of it. The same value comes back when nothing is worth keeping: the
- * time of the check moves only every five minutes, as upstream, to spare the store, and with a new version: it tells which of a
- * machine's tracks has heard of it last. `refused`: its version is none.
+ * time of the check moves only every five minutes, as upstream, to spare the store, and with a new version, which is written
+ * anyway. `refused`: its version is none.
  *
  * A machine that installed an update and boots without it has rolled back; upstream goes on waiting for it, and the
  * rollout counts as fine (coreos/bugs #327). Whoever does not name its boot is judged by `decide`, once its time is up.
