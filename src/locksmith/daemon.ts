@@ -23,6 +23,11 @@ import { isOpen, openAround, type RebootWindow } from './window.ts'
 /** What the machine tells its daemon. */
 export type Notice = 'boot-good' | 'reboot-wanted'
 
+/** Outlives the daemons of a boot. Once it is over, a slot that a daemon finds is not the one that the machine booted with. */
+export interface Soak {
+  isOver: boolean
+}
+
 export interface LocksmithConfig {
   readonly machine: MachineId
   readonly group: string
@@ -33,6 +38,8 @@ export interface LocksmithConfig {
   readonly reconcileMs: number
   /** How long it keeps a slot that it had while it booted; absent: not at all. */
   readonly soakMs?: number
+  /** Absent: each daemon soaks anew. */
+  readonly soak?: Soak | undefined
   /** Asked before each attempt at the lock, and once it has it: false while others come first. Absent: none do. */
   readonly isItsTurn?: () => Program<boolean>
   /** What the machine asked of a FleetLock server under an earlier configuration may still free its slot. */
@@ -86,20 +93,28 @@ export function* rebootWanted(
 
 /** What comes between a good boot and giving back the slot that it was for. */
 export function* beforeRelease(config: LocksmithConfig): Program<void> {
-  yield* soak(config)
+  yield* soak(config, () => hasSlot(config))
   if (config.mayMove) yield* spawn('other groups', leaveOtherGroups(config))
 }
 
 /**
  * Lets a machine prove itself before the next one may reboot: its slot is the pause. So whoever knows the lock sees it, an operator's
- * unlock ends it, and it holds while the machine is down. After a crash it begins anew.
+ * unlock ends it, and it holds while the machine is down. After a crash in its middle it begins anew.
  */
-function* soak({ soakMs, group, machine, backoffMs }: LocksmithConfig): Program<void> {
-  if (soakMs === undefined) return
+export function* soak(
+  { soakMs, soak: ofBoot }: Pick<LocksmithConfig, 'soakMs' | 'soak'>,
+  mayHaveSlot?: () => Program<boolean>,
+): Program<void> {
+  if (soakMs === undefined || ofBoot?.isOver) return
+  if (mayHaveSlot === undefined || (yield* mayHaveSlot())) yield* sleep(soakMs)
+  if (ofBoot) ofBoot.isOver = true
+}
+
+function* hasSlot({ group, machine, backoffMs }: LocksmithConfig): Program<boolean> {
   for (;;) {
     const read = yield* status(group)
-    if (read.kind !== 'done') yield* sleepJittered(backoffMs)
-    else return isHolder(read.semaphore, machine) ? yield* sleep(soakMs) : undefined
+    if (read.kind === 'done') return isHolder(read.semaphore, machine)
+    yield* sleepJittered(backoffMs)
   }
 }
 

@@ -1,7 +1,7 @@
 // FleetLock on a machine and beside it: the daemon that asks a lock server instead of the store, and the service that
 // answers. Both work on locksmith's own semaphore, so machines of either kind may share a group.
 
-import { after, bootGood, isOpenNow, type Notice, rebootWanted, untilOpen, whenDue } from '../locksmith/daemon.ts'
+import { after, bootGood, isOpenNow, type Notice, rebootWanted, soak, untilOpen, whenDue } from '../locksmith/daemon.ts'
 import {
   askerOf,
   encodeError,
@@ -64,7 +64,7 @@ export function* fleetLockDaemon(context: MachineContext, notices: Mailbox<Notic
   const { reconcileMs } = tuning
   if (os && hasStore) yield* spawn('other groups', leaveOtherGroups({ ...client, machine: spec.id, reconcileMs }))
   const { soakMs } = spec
-  if (soakMs !== undefined) yield* sleep(soakMs) // whether it has a slot only the server knows
+  if (soakMs !== undefined) yield* soak({ soakMs, soak: context.soak }) // whether it has a slot only the server knows
   const reports = new SteadyReports(context, client)
   yield* reports.make()
   if (!wanted) yield* rebootWanted(notices, reports.next, reports.make)

@@ -59,8 +59,9 @@ class Machine {
 
   constructor(context: MachineContext, platform: Platform) {
     const underway = new InFlightRequests()
+    const soak = { isOver: false }
     const writes = new OwnLockWrites(context.spec.id)
-    this.#context = { ...context, underway, init: this.#init, fleet: fleetHandle(context, platform) }
+    this.#context = { ...context, underway, soak, init: this.#init, fleet: fleetHandle(context, platform) }
     this.#delivered = context.spec
     this.#platform = platform
     this.#daemons = {

@@ -4,7 +4,7 @@
 import type { FleetHandle, FleetPieces } from '../fleet/fleetd.ts'
 import type { OpenManager } from '../fleet/manager/manager.ts'
 import type { SlotName } from '../history/event.ts'
-import type { Notice } from '../locksmith/daemon.ts'
+import type { Notice, Soak } from '../locksmith/daemon.ts'
 import type { FleetLockReply, FleetLockRequest } from '../locksmith/fleetlock/protocol.ts'
 import type { FleetLockConfig } from '../locksmith/fleetlock/server.ts'
 import type { InFlightRequests } from '../locksmith/fleetlock/in-flight.ts'
@@ -33,6 +33,8 @@ export interface MachineContext {
   readonly server?: string | undefined
   /** What runs; absent where the machine does not update itself. */
   readonly os?: RunningOs | undefined
+  /** Whether this boot has soaked. */
+  readonly soak?: Soak | undefined
   /** What its lock daemon has told a FleetLock server. */
   readonly underway?: InFlightRequests | undefined
   /**

@@ -61,6 +61,7 @@ export function locksmithConfig(context: MachineContext): LocksmithConfig {
     ...(spec.soakMs !== undefined && { soakMs: spec.soakMs }),
     ...(spec.after !== undefined && { isItsTurn: () => isItsTurn(context) }),
     startsAt,
+    soak: context.soak,
     underway: context.underway,
     mayMove: context.os !== undefined,
     machine: spec.id,
