@@ -93,8 +93,8 @@ export function* rebootWanted(
 
 /** What comes between a good boot and giving back the slot that it was for. */
 export function* beforeRelease(config: LocksmithConfig): Program<void> {
-  yield* soak(config, () => hasSlot(config))
   if (config.mayMove) yield* spawn('other groups', leaveOtherGroups(config))
+  yield* soak(config, () => hasSlot(config))
 }
 
 /**

@@ -3,7 +3,7 @@
 
 import type { LockFact, MachineId } from '../history/event.ts'
 import { Mailbox } from '../runtime/mailbox.ts'
-import { now, type Program, receiveUntil, record } from '../runtime/operation.ts'
+import { now, type Program, receiveUntil, record, sleep } from '../runtime/operation.ts'
 import { nextLook, prefixEnd, range } from '../store/contract.ts'
 import { release } from './lock.ts'
 import { decodeIfSound, groupOfKey, ROOT } from './semaphore.ts'
@@ -15,6 +15,8 @@ interface Member {
   /** How soon it looks for the first time, and how often from then on: a late write may take such a slot, too. */
   readonly backoffMs: number
   readonly reconcileMs: number
+  /** It soaks with such a slot as with one of its own group. */
+  readonly soakMs?: number | undefined
 }
 
 const ALL = { key: ROOT, rangeEnd: prefixEnd(ROOT) }
@@ -23,6 +25,7 @@ const ALL = { key: ROOT, rangeEnd: prefixEnd(ROOT) }
 export function* leaveOtherGroups(member: Member): Program<never> {
   const concerns = (value: string | undefined, key: string): boolean => holdsElsewhere(member, key, value)
   const everyMs = member.reconcileMs
+  if (member.soakMs !== undefined) yield* sleep(member.soakMs)
   for (let firstMs = member.backoffMs; ; firstMs = everyMs) {
     const asked = yield* nextLook({ ...ALL, firstMs, everyMs, concerns })
     const dueAt = (yield* now()) + firstMs

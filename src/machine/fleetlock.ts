@@ -61,9 +61,9 @@ export function* fleetLockDaemon(context: MachineContext, notices: Mailbox<Notic
   const client = clientOf(context)
   const inherited = underway !== undefined && (yield* underway.any())
   const wanted = yield* bootGood(notices)
-  const { reconcileMs } = tuning
-  if (os && hasStore) yield* spawn('other groups', leaveOtherGroups({ ...client, machine: spec.id, reconcileMs }))
-  const { soakMs } = spec
+  const [{ reconcileMs }, { soakMs }] = [tuning, spec]
+  if (os && hasStore)
+    yield* spawn('other groups', leaveOtherGroups({ ...client, machine: spec.id, reconcileMs, soakMs }))
   if (soakMs !== undefined) yield* soak({ soakMs, soak: context.soak }) // whether it has a slot only the server knows
   const reports = new SteadyReports(context, client)
   yield* reports.make()
