@@ -26,25 +26,30 @@ export function* leaveOtherGroups(member: Member): Program<never> {
   const concerns = (value: string | undefined, key: string): boolean => holdsElsewhere(member, key, value)
   const everyMs = member.reconcileMs
   if (member.soakMs !== undefined) yield* sleep(member.soakMs)
-  for (let firstMs = member.backoffMs; ; firstMs = everyMs) {
+  for (let firstMs = member.backoffMs; ;) {
     const asked = yield* nextLook({ ...ALL, firstMs, everyMs, concerns })
     const dueAt = (yield* now()) + firstMs
     yield* receiveUntil(new Mailbox(), asked.kind === 'ok' ? asked.value : () => dueAt)
-    yield* giveBackElsewhere(member)
+    const isLeft = yield* giveBackElsewhere(member)
+    firstMs = isLeft ? Math.min(2 * firstMs, everyMs) : everyMs
   }
 }
 
-function* giveBackElsewhere(member: Member): Program<void> {
+/** Says whether a slot that it has found may be left, as after a lost race: others wait for that one. */
+function* giveBackElsewhere(member: Member): Program<boolean> {
   const read = yield* range(ALL)
-  if (read.kind !== 'ok') return // as where etcd lets its user see the keys of one group alone
+  if (read.kind !== 'ok') return false // as where etcd lets its user see the keys of one group alone
   const { machine: holder } = member
+  let isLeft = false
   for (const { key, value } of read.value.kvs) {
     const group = groupOfKey(key)
     if (group === undefined || !holdsElsewhere(member, key, value)) continue
     const attempt = yield* release(group, holder)
+    isLeft ||= attempt.kind !== 'done'
     if (attempt.kind !== 'done' || !attempt.changed) continue
     yield* record<LockFact>({ kind: 'lock.released', group, holder, revision: attempt.revision })
   }
+  return isLeft
 }
 
 const holdsElsewhere = ({ group, machine }: Member, key: string, value: string | undefined): boolean =>
