@@ -217,6 +217,7 @@ function* acquireWhileOpen(config: LocksmithConfig): Program<number | undefined>
       yield* sleepJittered(config.backoffMaxMs)
       continue
     }
+    if (config.isItsTurn && !(yield* isOpenNow(config))) break // asking for its turn took a call
     const attempt = yield* acquire(group, machine)
     if (attempt.kind === 'done') {
       if (config.isItsTurn && !(yield* config.isItsTurn())) continue // a newer release was installed meanwhile
