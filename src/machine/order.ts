@@ -13,10 +13,11 @@ import type { MachineContext } from './platform.ts'
 
 /** Whether all that come first have run the release that the machine would boot. False also where the store does not say. */
 export function* isItsTurn({ spec: { after = [] }, os }: Pick<MachineContext, 'spec' | 'os'>): Program<boolean> {
-  const next = os && (yield* waitingRelease(os.slot))
-  if (next === undefined) return true // it reboots for another reason
+  if (os === undefined || (yield* waitingRelease(os.slot)) === undefined) return true // it reboots for another reason
   const read = yield* range({ key: INSTANCES_PREFIX, rangeEnd: prefixEnd(INSTANCES_PREFIX) })
   if (read.kind !== 'ok') return false
+  const next = yield* waitingRelease(os.slot) // a newer one may have been installed while the store answered
+  if (next === undefined) return true
   // One that has changed its channel is in the store twice, and word that is held up may come to either. Any will do: none has a
   // release that the machine did not run.
   const haveRun = new Set(
