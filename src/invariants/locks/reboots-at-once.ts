@@ -82,8 +82,9 @@ function* needsOf(view: View, withinMs: number): Generator<Chance> {
 }
 
 /**
- * An idle machine makes sure that it has no slot. After an outage it may be in a long pause between two tries at that. What a FleetLock
- * server was asked and did not hear, no history shows. One that was refused before its window closed may sleep until after that opens again.
+ * An idle machine makes sure that it has no slot. After reads or writes that failed it may be in a long pause between two tries at that.
+ * What a FleetLock server was asked and did not hear, no history shows. One that was refused before its window closed may sleep until after
+ * that opens again.
  */
 function mayBackOff(view: View, { id, strategy }: MachineSpec, need: RebootNeed, at: number): boolean {
   const since = at - view.tuning.lockBackoffMaxMs - view.tuning.callTimeoutMs
@@ -91,7 +92,14 @@ function mayBackOff(view: View, { id, strategy }: MachineSpec, need: RebootNeed,
     by === id && Math.max(since, need.at) <= then && then < at
   if (eventsOf(view, 'lock.busy').some(isRefused)) return true
   if (strategy === 'fleetlock') return !isCalm(view, since, at)
-  return eventsOf(view, 'lock.unread').some((event) => event.by === id && since <= event.at && event.at <= at)
+  const isRecent = (event: EventOf<'lock.unread' | 'lock.attempt'>) =>
+    event.by === id && since <= event.at && event.at <= at
+  return (
+    eventsOf(view, 'lock.unread').some(isRecent) ||
+    view.attempts.some(
+      ({ begun, ended }) => isRecent(begun) && (ended?.outcome === 'unknown' || ended?.outcome === 'fail'),
+    )
+  )
 }
 
 /** It soaks only with the slot that it had while it booted; a daemon that starts anew begins again. An unlock does not wake it. */
