@@ -1,11 +1,14 @@
 import type { EventOf, MachineId } from '../../history/event.ts'
 import { FLEETLOCK_HOST, machineOf } from '../../machine/topology.ts'
+import { hasHours } from '../../machine/window.ts'
 import { onlyLooks } from '../history/applied.ts'
 import { clock } from '../history/clock.ts'
+import { inForce } from '../history/configurations.ts'
 import { toldBy } from '../history/told-by.ts'
 import { eventsAmong } from '../history/kinds.ts'
 import type { View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
+import { opensAt } from './windows.ts'
 
 type Busy = EventOf<'lock.busy'>
 
@@ -21,6 +24,7 @@ export const asksAgain: Invariant = {
       const waitedAt = busy.at + lockBackoffMaxMs
       const lateAt = waitedAt + 2 * callTimeoutMs
       if (until <= lateAt || !isFree(view, busy.group, waitedAt) || !isFree(view, busy.group, lateAt)) return undefined
+      if (mayGiveUp(view, busy, lateAt)) return undefined
       return {
         says: `${busy.by} found the lock held at ${clock(busy.at)}, and had not asked again at ${clock(lateAt)}, though it was free.`,
         at: lateAt,
@@ -28,6 +32,13 @@ export const asksAgain: Invariant = {
       }
     })
   },
+}
+
+/** A client of a server waits out a request that it gave up before it says that its window has closed. */
+function mayGiveUp(view: View, busy: Busy, until: number): boolean {
+  const spec = machineOf(view.topology, busy.by)
+  if (spec === undefined || !isOfServer(busy) || !hasHours(inForce(view, spec, busy.at))) return false
+  return opensAt(view, spec, busy.at, busy.at, until - busy.at) === undefined
 }
 
 const isFree = ({ versions }: View, group: string, at: number): boolean =>
