@@ -120,17 +120,22 @@ function* untilClosed(when: Parameters<typeof untilOpen>[0]): Program<void> {
   yield* sleep(closesAt - (yield* wallClock()))
 }
 
+/** An attempt is two calls of the store, and the last begins within half of one. */
+const serverTimeoutMs = ({ callTimeoutMs }: Tuning): number => 3 * callTimeoutMs
+
+/** How long after it was sent a request can still take effect. */
+export const inFlightMs = (tuning: Tuning): number => tuning.callTimeoutMs + serverTimeoutMs(tuning)
+
 function clientOf({ spec, tuning, underway }: MachineContext): FleetLockClient {
   const { callTimeoutMs } = tuning
-  const serverTimeoutMs = 3 * callTimeoutMs // an attempt is two calls of the store, and the last begins within half of one
   return {
     id: spec.id,
     group: spec.group,
-    post: underway ? underway.tracked(post, callTimeoutMs + serverTimeoutMs) : post,
+    post: underway ? underway.tracked(post, inFlightMs(tuning)) : post,
     backoffMs: tuning.lockBackoffMs,
     backoffMaxMs: tuning.lockBackoffMaxMs,
     freshMs: callTimeoutMs,
-    serverTimeoutMs,
+    serverTimeoutMs: serverTimeoutMs(tuning),
   }
 }
 

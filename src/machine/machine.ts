@@ -14,6 +14,7 @@ import { bootLoader } from './boot-loader.ts'
 import { answerTo, configure } from './configuration.ts'
 import { fleetHandle, NO_FLEET, tryStart } from './fleet.ts'
 import { type Answer, type Controlled, controlService, GOING_DOWN } from './control.ts'
+import { inFlightMs } from './fleetlock.ts'
 import { Init } from './init.ts'
 import { OwnLockWrites } from './own-lock-writes.ts'
 import type { Daemon, MachineContext, Platform } from './platform.ts'
@@ -53,6 +54,7 @@ class Machine {
   readonly #delivered: MachineContext['spec']
   readonly #init = new Init()
   #context: MachineContext
+  #startedAt = 0
   #good = false
   #wanted = false
   #notices = new Mailbox<Notice>()
@@ -81,6 +83,7 @@ class Machine {
 
   *run(): Program<void> {
     const { spec, boot: number, os } = this.#context
+    this.#startedAt = yield* now()
     if (os) this.#context = { ...this.#context, spec: (yield* configure(spec)).spec }
     yield* spawn(
       'init',
@@ -102,10 +105,10 @@ class Machine {
   }
 
   get #controlled(): Controlled {
-    const [daemons, init] = [this.#daemons, this.#init]
+    const init = this.#init
     return {
       rebootWanted: () => this.#askedToReboot(),
-      operatorReboot: () => operatorReboot(this.#context, daemons['lock daemon']),
+      operatorReboot: () => this.#operatorReboot(),
       powerOff: () => powerOff(init),
       checkForUpdate: () => this.#checkForUpdate(),
       updateStatus: () => (this.#context.os ? statusText(this.#engineHandle.status) : NO_ENGINE),
@@ -132,6 +135,14 @@ class Machine {
     yield* this.#daemons['lock daemon'].end()
     yield* this.#daemons['update engine'].end()
     if (this.#context.fleet) yield* this.#context.fleet.shutDown()
+  }
+
+  /** A FleetLock request of the boot before may still free the slot. Once this boot is good, its own comes after that, and is waited for. */
+  *#operatorReboot(): Program<Answer> {
+    const { spec, tuning } = this.#context
+    const isEarly = !this.#good && (yield* now()) < this.#startedAt + inFlightMs(tuning)
+    if (isEarly && strategyOf(spec) === 'fleetlock') return { says: WAITS_FOR_SERVER }
+    return yield* operatorReboot(this.#context, this.#daemons['lock daemon'])
   }
 
   *#askedToReboot(): Program<Answer> {
@@ -180,6 +191,7 @@ class Machine {
 }
 
 const NO_ENGINE: Json = { error: 'this machine does not update itself' }
+const WAITS_FOR_SERVER: Json = { error: 'the lock daemon waits for its server: try again' }
 
 function* nothing(): Program<void> {}
 
@@ -198,7 +210,7 @@ function powerOff(init: Init): Answer {
 function* operatorReboot(context: MachineContext, lockDaemon: Supervisor): Program<Answer> {
   const { spec, tuning, init, underway } = context
   if (init?.goingDown) return { says: GOING_DOWN }
-  if (underway && (yield* underway.any())) return { says: { error: 'the lock daemon waits for its server: try again' } }
+  if (underway && (yield* underway.any())) return { says: WAITS_FOR_SERVER }
   yield* lockDaemon.crash()
   const taken = yield* acquire(spec.group, spec.id)
   const fresh = taken.kind === 'done' && (yield* now()) - taken.askedAt <= tuning.callTimeoutMs
