@@ -16,7 +16,7 @@ import type { EngineRun } from './run.ts'
 /** Updates the engine's file, and queues the reports for the server. If `installed` is still set, it waits for the reboot. */
 export function* resolveInstalled(run: EngineRun): Program<void> {
   const { config, memory } = run
-  const { installed, failed } = memory.prefs
+  const { installed, failed, underWay } = memory.prefs
   if (installed === null) return
   const { machine, os } = config
   const { version, slot, payload, from } = installed
@@ -25,6 +25,8 @@ export function* resolveInstalled(run: EngineRun): Program<void> {
     const runs = payload === os.payload
     return yield* save(run, runs ? [updated(from, version)] : [], { installed: null })
   }
+  // The engine before may just have taken the slot out for that update. A disk keeps the order of its writes, and a read overtakes them.
+  if (underWay !== null) yield* memory.change({})
   const table = yield* readSlotTable()
   const { priority, tries, successful } = table[slot]
   if (priority > 0 && tries === 0 && !successful) {
