@@ -174,9 +174,13 @@ describe('an engine on another channel than the last one', () => {
     return made
   }
 
-  test('tells that track once that it is at no update', () => {
+  test('tells that track once that it has no past there, and is at no update', () => {
     const made = moved('stable', 'beta', 'beta')
-    expect([made.told, made.messages.map(({ apps }) => apps[0]?.track)]).toEqual([['3/9/40'], ['beta']])
+    expect([made.told, made.messages.map(({ apps }) => apps[0]?.track)]).toEqual([['3/2', '3/9/40'], ['beta']])
+  })
+
+  test('has a past on a track that it comes back to', () => {
+    expect(moved('stable', 'beta', 'stable').told).toEqual(['3/2', '3/9/40', '3/9/40'])
   })
 
   test('is not one whose updates were switched off for a while', () => {

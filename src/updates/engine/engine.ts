@@ -42,12 +42,24 @@ const onTrack = ({ channel }: EngineConfig) => (channel === null ? {} : { track:
 /**
  * Each track of the server knows the machine as it was when it left: at an update, perhaps, that has been broken off, overwritten
  * or lost with a disk since. So a machine that comes to a track says that it is at none, and begins with what it is offered there.
+ * To one that has not heard of this disk it says first that it has no past: what is known there is about the machine before it.
  */
 function* follow({ config, memory }: EngineRun): Program<void> {
-  const { track, reports } = memory.prefs
-  if (memory.isNew || config.channel === null || config.channel === track) return
-  const anew = track === undefined ? {} : { underWay: null, reports: withReports(reports, [DEFERRED]) }
-  yield* memory.change({ ...anew, track: config.channel })
+  const { channel } = config
+  const { track, reports, knownTo = [] } = memory.prefs
+  if (memory.isNew || channel === null || channel === track) return
+  if (track === undefined) {
+    yield* memory.change({ track: channel })
+    return
+  }
+  const others = reports.filter(({ previousVersion }) => previousVersion !== FIRST_REPORT.previousVersion)
+  const hasHeard = others.length === reports.length
+  yield* memory.change({
+    track: channel,
+    knownTo: hasHeard ? [...new Set([...knownTo, track])] : knownTo,
+    underWay: null,
+    reports: withReports(knownTo.includes(channel) ? others : [FIRST_REPORT, ...others], [DEFERRED]),
+  })
 }
 
 function* checkForEver(run: EngineRun, track: string): Program<never> {

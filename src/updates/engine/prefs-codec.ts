@@ -25,14 +25,15 @@ export function decodePrefs(document: string): EnginePrefs {
     throw new EnginePrefsCorrupt(document, 'is not JSON', cause)
   }
   if (!isObject(parsed)) throw new EnginePrefsCorrupt(document, 'is not an object')
-  const { installed, failed, underWay, payload, reports, track } = parsed
+  const { installed, failed, underWay, payload, reports, track, knownTo } = parsed
   const usable =
     isNullOr(installed, isInstalled) &&
     isListOf(failed, isText) &&
     isNullOr(underWay, isOffer) &&
     isNullOr(payload, isText) &&
     isListOf(reports, isReport) &&
-    isAbsentOr(track, isText)
+    isAbsentOr(track, isText) &&
+    (knownTo === undefined || isListOf(knownTo, isText))
   if (!usable) throw new EnginePrefsCorrupt(document, 'has a field that cannot be used')
   try {
     const prefs = {
@@ -42,7 +43,7 @@ export function decodePrefs(document: string): EnginePrefs {
       payload: payload === null ? null : decodePayloadState(payload),
       reports,
     }
-    return track === undefined ? prefs : { ...prefs, track }
+    return { ...prefs, ...(track !== undefined && { track }), ...(knownTo !== undefined && { knownTo }) }
   } catch (cause) {
     if (cause instanceof PayloadStateCorrupt) throw new EnginePrefsCorrupt(document, cause.message, cause)
     throw cause

@@ -30,6 +30,8 @@ export interface EnginePrefs {
   readonly reports: readonly RequestEvent[]
   /** The track that it followed last. Absent: none yet. */
   readonly track?: string
+  /** The tracks that it has left, and that had heard its first report by then. Absent: none. */
+  readonly knownTo?: readonly string[]
 }
 
 export const NO_PREFS: EnginePrefs = { installed: null, failed: [], underWay: null, payload: null, reports: [] }
