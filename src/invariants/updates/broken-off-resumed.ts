@@ -28,21 +28,39 @@ export const brokenOffResumed: Invariant = {
     }),
 }
 
+const TELLING = [
+  'update.checked',
+  'update.installed',
+  'update.failed',
+  'update.refused',
+  'answer.lost',
+  'machine.configured',
+] as const
+
 /**
  * Updates that were begun and came to no end, each with what the machine was told next. A machine that asked for another track
- * since had left it.
+ * since had left it. One that comes back says that it is at no update, but that may overtake an earlier report that got no answer.
  */
 function* brokenOff(view: View): Generator<{ readonly begun: Checked; readonly checked: Checked }> {
   if (!hasSlots(view)) return
   const open = new Map<MachineId, Checked>()
-  for (const event of eventsAmong(view, 'update.checked', 'update.installed', 'update.failed', 'update.refused')) {
+  const unanswered = new Set<Checked>()
+  for (const event of eventsAmong(view, ...TELLING)) {
     const { machine } = event
+    const begun = open.get(machine)
+    if (event.kind === 'answer.lost') {
+      if (begun) unanswered.add(begun)
+      continue
+    }
+    if (event.kind === 'machine.configured') {
+      if (begun && unanswered.has(begun) && event.channel !== begun.track) open.delete(machine)
+      continue
+    }
     if (event.kind !== 'update.checked') {
       open.delete(machine)
       continue
     }
     if (event.result === 'no-answer') continue
-    const begun = open.get(machine)
     open.delete(machine)
     if (event.result === 'update' && (event.why === undefined || event.why === GOES_ON)) open.set(machine, event)
     if (begun?.track === event.track) yield { begun, checked: event }
