@@ -1,4 +1,4 @@
-import type { EventOf, MachineId } from '../../history/event.ts'
+import type { EventOf } from '../../history/event.ts'
 import { isCalm } from '../history/calm.ts'
 import { clock } from '../history/clock.ts'
 import { eventsAmong } from '../history/kinds.ts'
@@ -32,14 +32,15 @@ export const updatesSucceed: Invariant = {
 }
 
 function* triesOf(view: View): Generator<Try> {
-  const heard = new Map<MachineId, { readonly version: string | undefined; readonly at: number }>()
+  /** By machine and version: the parts of a download also outlast the offer of a release that is not begun. */
+  const heard = new Map<string, number>()
   for (const event of eventsAmong(view, 'update.checked', 'update.installed', 'update.failed', 'update.refused')) {
-    const known = heard.get(event.machine)
+    const key = `${event.machine} ${event.version}`
+    const since = heard.get(key)
     if (event.kind === 'update.checked') {
-      if (event.result === 'update' && event.version !== known?.version)
-        heard.set(event.machine, { version: event.version, at: event.at })
-    } else if (known?.version === event.version && view.expected.sound.has(event.version)) {
-      if (isCalm(view, known.at, event.at)) yield { since: known.at, ended: event }
+      if (event.result === 'update' && since === undefined) heard.set(key, event.at)
+    } else if (since !== undefined && view.expected.sound.has(event.version)) {
+      if (isCalm(view, since, event.at)) yield { since, ended: event }
     }
   }
 }
