@@ -83,11 +83,12 @@ describe('carrying out a decision', () => {
     expect(b.targets()).toEqual({ u: undefined, v: 'back' })
   })
 
-  test('takes a unit that is not to run, but not if it is to run again', () => {
-    const b = bench({ u: 'a', v: 'a' }, 'inactive')
+  test('takes a unit that is not to run, but not if it is to run again, nor those that were to leave with it', () => {
+    const b = bench({ t: 'a', u: 'b', v: 'a' }, 'inactive')
     b.put(jobKey('v', 'target-state'), 'loaded')
-    expect(b.run([command('unschedule', 'u', 'a'), command('unschedule', 'v', 'a')])).toMatchObject({ whole: false })
-    expect(b.targets()).toEqual({ u: undefined, v: 'a' })
+    const commands = [command('unschedule', 't', 'a'), command('unschedule', 'u', 'b'), command('unschedule', 'v', 'a')]
+    expect(b.run(commands)).toMatchObject({ whole: false })
+    expect(b.targets()).toEqual({ t: 'a', u: undefined, v: 'a' })
   })
 
   test('never asks for more than etcd takes', () => {

@@ -1,5 +1,6 @@
 // Carries out what was decided: each command a guarded write, several of them in one transaction where that goes. A
-// transaction that is refused as a whole is tried again command by command, to find out which of them it was.
+// transaction that is refused as a whole is tried again command by command, to find out which of them it was. Only the units
+// that leave one machine stay together: one may have to leave for no other reason than that its peer does.
 //
 // A refused command is dropped, and with it all that follow for its machine: they were decided on in the belief that it
 // would succeed. The next snapshot tells what to do instead.
@@ -47,12 +48,14 @@ export function* execute(
     let ended = yield* attempt(writes, term)
     if (ended.kind === 'done') revision = ended.revision
     if (ended.kind === 'refused') {
-      for (const write of writes) {
-        if (refused.has(write.command.machine)) continue
-        ended = writes.length === 1 ? ended : yield* attempt([write], term)
+      const parts = partsOf(writes)
+      for (const part of parts) {
+        const [{ command }] = part as [Write] // no part is empty
+        if (refused.has(command.machine)) continue
+        ended = parts.length === 1 ? ended : yield* attempt(part, term)
         if (ended.kind === 'over') break
         if (ended.kind === 'done') revision = ended.revision
-        else refused.add(write.command.machine)
+        else refused.add(command.machine)
       }
     }
     if (ended.kind === 'over') return { whole: false, revision, over: ended.why }
@@ -101,6 +104,11 @@ function* batches(writes: readonly Write[]): Generator<readonly Write[]> {
   }
   if (batch.length > 0) yield batch
 }
+
+/** What is tried again apart from the rest: all that leave one machine, and each placement. */
+const partsOf = (writes: readonly Write[]): readonly (readonly Write[])[] => [
+  ...Map.groupBy(writes, ({ command }) => (command.kind === 'unschedule' ? command.machine : command)).values(),
+]
 
 type Attempt =
   | { readonly kind: 'done'; readonly revision: number }
