@@ -157,7 +157,7 @@ class WatchedCache implements RegistryCache {
           break
         case 'compacted':
           this.#lost = true
-          return this.#heard
+          return true // the store is in reach again: no long wait before the read
         case 'broken':
           return this.#heard
       }
