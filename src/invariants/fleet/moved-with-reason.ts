@@ -3,9 +3,8 @@ import type { Unit } from '../../fleet/unit.ts'
 import type { MachineId } from '../../history/event.ts'
 import { each, type Invariant } from '../invariant.ts'
 import { clock } from '../history/clock.ts'
-import { watchedSlowly } from '../history/stood-still.ts'
 import { hasPlaceFor, isToHavePlace } from './places.ts'
-import { behindMs, heardSince, registryOf, versionsDuring } from './registry-history.ts'
+import { heardSince, registryOf, versionsDuring } from './registry-history.ts'
 import type { RegistryVersion } from './registry-version.ts'
 import type { View } from '../history/view.ts'
 import { hasItsMetadata, isItsMachine, isReplacedBy, mayBeNamed } from '../rules/units.ts'
@@ -41,13 +40,16 @@ export const movedWithReason: Invariant = {
     }),
 }
 
-/** An engine whose watches are slow goes by what was so long ago. That a machine is still gone it has to make sure as it writes. */
+/**
+ * An engine whose watch was held up may lead on, and goes by what was so long ago. That a machine is still gone, or a unit still not
+ * to run, it has to make sure as it writes.
+ */
 function isByOldNews(view: View, taken: Taken): boolean {
-  const { at } = taken.version
-  const from = at - behindMs(view)
-  if (!view.topology.machines.some(({ id }) => watchedSlowly(view, id, from, at))) return false
-  return versionsDuring(view, heardSince(view, at), at).some(
-    (other) => other.snapshot.machines.has(taken.machine) && mayLeave(taken, other),
+  const { unit, machine, version } = taken
+  const isUnguarded = ({ machines, jobs }: Snapshot): boolean =>
+    machines.has(machine) && jobs.get(unit.name)?.targetState !== 'inactive'
+  return versionsDuring(view, heardSince(view, version.at), version.at).some(
+    (other) => isUnguarded(other.snapshot) && mayLeave(taken, other),
   )
 }
 
