@@ -26,7 +26,7 @@ export const leastLoaded: Invariant = {
       const lighterBy = (most: number): readonly MachineId[] =>
         load <= most ? [] : [...registry.machines.keys()].filter((id) => load - loadOf(id) > most)
       if (lighterBy(unsure).length === 0) return undefined
-      const since = disturbedSince(view, at - lagOf(view), at)
+      const since = troubledSince(view, at - lagOf(view), at)
       const unheard = [...versionsDuring(view, since, at - lagOf(view))].filter((each) => each.at > since)
       const lighter = lighterBy(unsure + unheard.flatMap(({ jobs }) => jobs).length + choosyGlobals(registry))
       const known = lighter.length === 0 ? [] : registryDuring(view, since, at)
@@ -53,6 +53,12 @@ interface Placed {
 
 /** Undisturbed, an engine hears of a write within a call's time, and makes its own within another. */
 const lagOf = ({ tuning }: View): number => 2 * tuning.callTimeoutMs
+
+/** Where one disturbance follows another without a break, an engine may have heard nothing since the first. */
+function troubledSince(view: View, from: number, until: number): number {
+  const since = disturbedSince(view, from, until)
+  return since === from ? since : troubledSince(view, since, from)
+}
 
 /** Those that need no other unit on their machine: these have no choice. */
 function* placedIn(view: View): Generator<Placed> {
