@@ -28,9 +28,13 @@ export const leastLoaded: Invariant = {
       if (lighterBy(unsure).length === 0) return undefined
       const since = troubledSince(view, at - lagOf(view), at)
       const unheard = [...versionsDuring(view, since, at - lagOf(view))].filter((each) => each.at > since)
-      const lighter = lighterBy(unsure + unheard.flatMap(({ jobs }) => jobs).length + choosyGlobals(registry))
-      const known = lighter.length === 0 ? [] : registryDuring(view, since, at)
+      const doubtful = unsure + unheard.flatMap(({ jobs }) => jobs).length + choosyGlobals(registry)
+      if (lighterBy(doubtful).length === 0) return undefined
+      const known = registryDuring(view, since, at)
       if (!known.every(isPlain)) return undefined
+      // the units of a machine that was gone were about to go to others, and stay where it is back in time
+      const back = [...registry.machines.keys()].filter((id) => known.some(({ machines }) => !machines.has(id)))
+      const lighter = lighterBy(back.reduce((sum, id) => sum + loadOf(id), doubtful))
       const better = lighter.find((id) => known.every((each) => hasPlaceFor(each, unit, id)))
       if (better === undefined) return undefined
       const says = `${unit.name} went to ${machine} at ${clock(at)}, though ${better} could take it and had fewer units (${loadOf(better)}, not ${load}).`
