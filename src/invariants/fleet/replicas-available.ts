@@ -2,6 +2,8 @@ import { decide } from '../../fleet/placement/decide.ts'
 import type { Snapshot } from '../../fleet/snapshot.ts'
 import { nameInfo } from '../../fleet/unit-file/names.ts'
 import { held, type Invariant, violated } from '../invariant.ts'
+import { appliedOf } from '../history/applied.ts'
+import { eventsOf } from '../history/kinds.ts'
 import { clock } from '../history/clock.ts'
 import { needsLock, underWay } from '../locks/overlap.ts'
 import { memoised } from '../history/memo.ts'
@@ -83,7 +85,8 @@ function adviceFor(together: readonly Outage[]): string {
 
 /**
  * Whether no machine can take the unit at that moment, or none could when the rebooted one, being back, last looked: then
- * requirements keep it from running, not the reboot. Between that look and the good boot lie two calls.
+ * requirements keep it from running, not the reboot. Between that look and the good boot lie two calls; under a fault
+ * it may have heard nothing since it was back.
  */
 function isUnplaceable(view: View, { unit, reboot }: Outage, at: number): boolean {
   const waits = (snapshot: Snapshot | undefined): boolean =>
@@ -92,9 +95,17 @@ function isUnplaceable(view: View, { unit, reboot }: Outage, at: number): boolea
   const endedAt = reboot.ended?.at ?? Infinity
   if (endedAt > at) return false
   const id = fleetIdOf(view, reboot.machine) ?? reboot.machine
-  const seen = registryDuring(view, Math.max(reboot.started.at, endedAt - 2 * view.tuning.callTimeoutMs), endedAt)
+  const startedAt = reboot.started.at
+  const lagMs = hadFault(view, startedAt, endedAt) ? Infinity : 2 * view.tuning.callTimeoutMs
+  const seen = registryDuring(view, Math.max(startedAt, endedAt - lagMs), endedAt)
   return waits(seen.at(-1)) || seen.some((snapshot) => snapshot.machines.has(id) && waits(snapshot))
 }
+
+/** Whether a fault was in force at any moment between the two. It is over with the last look of its witness. */
+const hadFault = (view: View, from: number, until: number): boolean =>
+  eventsOf(view, 'step.witnessed').some(
+    ({ step, at }) => at >= from && (appliedOf(view).get(step)?.at ?? Infinity) <= until,
+  )
 
 /** Whether the other reboot counts: it has ended, or is under way and no operator has freed its slot. */
 const counts = (view: View, other: Reboot, reboot: Reboot): boolean =>
