@@ -16,6 +16,7 @@ import type { ManagedUnit } from '../manager/manager.ts'
 import type { Session } from '../session/session.ts'
 import type { UnitName } from '../unit.ts'
 import { mayRun } from './current.ts'
+import { unitHere } from './files.ts'
 import type { AgentMemory } from './memory.ts'
 import { wakeUp } from './wake.ts'
 
@@ -95,8 +96,7 @@ export function* tellFence(parts: FleetParts, memory: AgentMemory, rules: FenceR
 }
 
 /**
- * A global unit may have a deadline: from when it was another unit, or from before a new agent had read what it is. That would
- * move no more, and the unit would be killed.
+ * A global unit may have a deadline from when it was another unit. That would move no more, and the unit would be killed.
  */
 function* removeDeadline({ manager }: FleetParts, memory: AgentMemory, units: readonly UnitName[]): Program<void> {
   memory.toldExempt = units.join(' ')
@@ -108,8 +108,8 @@ function* removeDeadline({ manager }: FleetParts, memory: AgentMemory, units: re
 const NEVER = (): number => -Infinity
 const ALWAYS = (): number => Infinity
 
-/** All units that are not known to be global. One whose job is gone could be either, and is included. */
+/** All units but global ones. A new agent may lose its session before it has read the registry, so their files count too. */
 function guardedUnits(memory: AgentMemory, units: readonly ManagedUnit[]): ReadonlySet<UnitName> {
-  const here = units.map(({ name }) => name).filter((name) => !memory.files.get(name)?.requirements.global)
+  const here = units.filter((unit) => !unitHere(memory, unit).requirements.global).map(({ name }) => name)
   return new Set([...here, ...memory.claims.keys()])
 }

@@ -2,6 +2,8 @@
 
 import type { ManagedUnit } from '../manager/manager.ts'
 import type { Snapshot } from '../snapshot.ts'
+import type { Unit } from '../unit.ts'
+import { requirementsOf } from '../x-fleet/index.ts'
 import type { AgentMemory } from './memory.ts'
 
 /** Updates the memory: forgets files that are gone, and recognises by hash those that this agent did not load itself. */
@@ -25,6 +27,10 @@ export function noteFiles(memory: AgentMemory, units: readonly ManagedUnit[], sn
  * backslash reads differently once it has been written, and would be replaced for ever.
  */
 export const hashHere = ({ files }: AgentMemory, { name, hash }: ManagedUnit): string => files.get(name)?.hash ?? hash
+
+/** The unit that a file is for. If an earlier agent loaded it, and its job is gone or not read yet, only the file itself tells. */
+export const unitHere = ({ files }: AgentMemory, { name, hash, options }: ManagedUnit): Unit =>
+  files.get(name) ?? { name, hash, options, requirements: requirementsOf(name, options) }
 
 /** The unit's file lies on the machine, with this content, and stays there. */
 export const isLoaded = (memory: AgentMemory, here: ManagedUnit | undefined, hash: string): boolean =>

@@ -1,14 +1,13 @@
 // Whether a unit may be started at this moment. What is not allowed now is tried again when something has changed.
 
 import { conflictBetween } from '../x-fleet/conflicts.ts'
-import { requirementsOf } from '../x-fleet/index.ts'
 import type { ManagedUnit } from '../manager/manager.ts'
 import { standingOf } from '../placement/cluster.ts'
 import { startedBy } from '../placement/ties.ts'
 import type { Snapshot } from '../snapshot.ts'
 import type { Unit, UnitName } from '../unit.ts'
 import { isAtRest } from './current.ts'
-import { hashHere, isLoaded } from './files.ts'
+import { hashHere, isLoaded, unitHere } from './files.ts'
 import type { AgentMemory } from './memory.ts'
 
 /** What the machine has, and until when it may run what may run only once. */
@@ -79,11 +78,5 @@ const obstacleTo = (unit: Unit, units: readonly ManagedUnit[], memory: AgentMemo
 
 function isInTheWay(unit: Unit, other: ManagedUnit, memory: AgentMemory): boolean {
   if (other.name === unit.name || isAtRest(other)) return false
-  return conflictBetween(unit, memory.files.get(other.name) ?? asFiled(other)) !== undefined
+  return conflictBetween(unit, unitHere(memory, other)) !== undefined
 }
-
-/** A unit that is known only from its file on the machine: an earlier agent loaded it, and its job is gone. */
-const asFiled = ({ name, hash, options }: ManagedUnit): Unit => ({
-  ...{ name, hash, options },
-  requirements: requirementsOf(name, options),
-})
