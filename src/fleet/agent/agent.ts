@@ -65,6 +65,7 @@ function* pass(parts: FleetParts, memory: AgentMemory, rules: AgentRules): Progr
   }
   yield* claimCalled(parts, memory, startable, called, snapshot)
   yield* giveBackClaims(parts, memory, wanted, called, snapshot)
+  yield* tellFence(parts, memory, rules) // files have come, and claims have gone
 }
 
 function currentOf(

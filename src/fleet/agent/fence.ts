@@ -12,9 +12,10 @@ import { now, type Program, receive, receiveUntil, record } from '../../runtime/
 import type { LeaseId } from '../../store/contract.ts'
 import type { FleetTuning } from '../config.ts'
 import type { FleetParts } from '../daemon.ts'
-import type { ManagedUnit } from '../manager/manager.ts'
+import type { ManagedUnit, Until } from '../manager/manager.ts'
 import type { Session } from '../session/session.ts'
 import type { UnitName } from '../unit.ts'
+import { barredUnits } from './barred.ts'
 import { mayRun } from './current.ts'
 import { unitHere } from './files.ts'
 import type { AgentMemory } from './memory.ts'
@@ -84,9 +85,12 @@ export function* tellFence(parts: FleetParts, memory: AgentMemory, rules: FenceR
   const units = manager.units()
   const running = new Set(units.filter(mayRun).map(({ name }) => name))
   for (const name of memory.fenced) if (!running.has(name)) memory.fenced.delete(name)
-  const guarded = guardedUnits(memory, units)
-  const exempt = units.map(({ name }) => name).filter((name) => !guarded.has(name))
-  if (exempt.join(' ') !== memory.toldExempt) yield* removeDeadline(parts, memory, exempt)
+  const barred = barredUnits(manager, memory)
+  const guarded = new Set([...guardedUnits(memory, units)].filter((name) => !barred.has(name)))
+  // a global unit may have a deadline from when it was another unit: that would move no more, and the unit would be killed
+  const exempt = units.map(({ name }) => name).filter((name) => !guarded.has(name) && !barred.has(name))
+  yield* tellForGood(parts, memory, 'toldExempt', exempt, ALWAYS)
+  yield* tellForGood(parts, memory, 'toldBarred', [...barred], NEVER)
   if (memory.lease === undefined && memory.fenced.size === 0) return
   const withSession = memory.fenced.size === 0
   const names = [...guarded].sort().join(' ')
@@ -95,14 +99,19 @@ export function* tellFence(parts: FleetParts, memory: AgentMemory, rules: FenceR
   yield* manager.allow(guarded, withSession ? fenceOf(parts, rules) : NEVER)
 }
 
-/**
- * A global unit may have a deadline from when it was another unit. That would move no more, and the unit would be killed.
- */
-function* removeDeadline({ manager }: FleetParts, memory: AgentMemory, units: readonly UnitName[]): Program<void> {
-  memory.toldExempt = units.join(' ')
+/** Gives units a deadline that does not depend on the session, unless they are the same as last time. */
+function* tellForGood(
+  { manager }: FleetParts,
+  memory: AgentMemory,
+  told: 'toldExempt' | 'toldBarred',
+  units: readonly UnitName[],
+  until: Until,
+): Program<void> {
+  if (memory[told] === units.join(' ')) return
+  memory[told] = units.join(' ')
   if (units.length === 0) return
   memory.toldDeadline = undefined // the call below stops the other units' deadline from moving: it must be set again
-  yield* manager.allow(new Set(units), ALWAYS)
+  yield* manager.allow(new Set(units), until)
 }
 
 const NEVER = (): number => -Infinity

@@ -13,6 +13,8 @@ import type { AgentMemory } from './memory.ts'
 /** What the machine has, and until when it may run what may run only once. */
 export interface StartContext {
   readonly units: readonly ManagedUnit[]
+  /** Whether a start of the unit is ordered: it looks at rest until that begins. */
+  readonly isStarting?: (name: UnitName) => boolean
   readonly at: number
   readonly fenceAt: number
   /** A unit that the registry wants on this machine; undefined: it does not. */
@@ -30,7 +32,7 @@ export function whyNotYet(unit: Unit, memory: AgentMemory, context: StartContext
   if (memory.filesChanged) return 'the files have not been read again'
   if (memory.unloading.has(unit.name)) return 'it is being unloaded'
   if (!isAtRest(here)) return 'it has not stopped yet'
-  const obstacle = obstacleTo(unit, context.units, memory)
+  const obstacle = obstacleTo(unit, context, memory)
   if (obstacle) return `it conflicts with ${obstacle.name}, which has not stopped yet`
   if (!unit.requirements.global) {
     if (memory.lease === undefined || context.at >= context.fenceAt) return 'there is no session'
@@ -40,7 +42,7 @@ export function whyNotYet(unit: Unit, memory: AgentMemory, context: StartContext
   const isBehind = (name: UnitName): boolean => {
     const [other, wanted] = [context.units.find((each) => each.name === name), context.toBeHere(name)]
     if (wanted === undefined || !isLoaded(memory, other, wanted.hash)) return true
-    if (obstacleTo(wanted, context.units, memory)) return true
+    if (obstacleTo(wanted, context, memory)) return true
     return !wanted.requirements.global && memory.claims.get(name)?.hash !== wanted.hash
   }
   const behind = [...startedBy(unit, context.toBeHere)].find(isBehind)
@@ -68,15 +70,19 @@ export function whyNoFileYet(
   }
   if (!units.some((other) => !isAtRest(other) && !isUnknown(other) && startedBy(other, here).has(unit.name)))
     return undefined
-  const obstacle = obstacleTo(unit, units, memory)
+  const obstacle = obstacleTo(unit, { units }, memory)
   if (obstacle) return `it conflicts with ${obstacle.name}, which has not stopped yet`
   return unit.requirements.global || memory.claims.get(unit.name)?.hash === unit.hash ? undefined : NO_CLAIM
 }
 
-const obstacleTo = (unit: Unit, units: readonly ManagedUnit[], memory: AgentMemory): ManagedUnit | undefined =>
-  units.find((other) => isInTheWay(unit, other, memory))
-
-function isInTheWay(unit: Unit, other: ManagedUnit, memory: AgentMemory): boolean {
-  if (other.name === unit.name || isAtRest(other)) return false
-  return conflictBetween(unit, unitHere(memory, other)) !== undefined
+/** A unit that conflicts with this one, and runs or is about to. */
+export function obstacleTo(
+  unit: Unit,
+  { units, isStarting }: Pick<StartContext, 'units' | 'isStarting'>,
+  memory: AgentMemory,
+): ManagedUnit | undefined {
+  return units.find((other) => {
+    if (other.name === unit.name || (isAtRest(other) && !isStarting?.(other.name))) return false
+    return conflictBetween(unit, unitHere(memory, other)) !== undefined
+  })
 }

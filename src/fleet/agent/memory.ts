@@ -36,6 +36,8 @@ export interface AgentMemory {
   toldDeadline: { readonly units: string; readonly withSession: boolean } | undefined
   /** And the units without one. */
   toldExempt: string
+  /** And those that systemd must not start. */
+  toldBarred: string
   /** Files were put there or went since the last reload. An agent that has just begun cannot tell. */
   filesChanged: boolean
   /** The last pass left something undone: the next one follows after `agentIntervalMs`, even if nothing changes. */
@@ -57,6 +59,7 @@ export const freshMemory = (): AgentMemory => ({
   fenced: new Set(),
   toldDeadline: undefined,
   toldExempt: '',
+  toldBarred: '',
   filesChanged: true,
   retryNeeded: false,
   attempts: new Attempts(),

@@ -127,7 +127,8 @@ const OPERATIONS: { readonly [Kind in UnitTask['kind']]: Operation<Kind> } = {
       // one whose target state cannot be read is left as it is: if its file is here, systemd may start it
       return job.targetState !== undefined || manager.units().some((unit) => unit.name === other) ? job.unit : undefined
     }
-    const context = { units: manager.units(), at, fenceAt: rules.fenceAt(session, config.tuning), toBeHere }
+    const isStarting = (other: UnitName): boolean => manager.isStarting?.(other) === true
+    const context = { units: manager.units(), isStarting, at, fenceAt: rules.fenceAt(session, config.tuning), toBeHere }
     const notYet = rules.whyNotYet(wanted.unit, memory, context)
     if (notYet !== undefined) {
       if (notYet === NO_CLAIM) yield* askForClaim(parts, memory, wanted, snapshot)

@@ -1,0 +1,27 @@
+// Units that systemd must not start. The agent gets ready for whatever may be started because of the units that are to run (called.ts,
+// may-start.ts). But systemd goes by the files alone: also by those of a unit whose record cannot be read, or that was running before
+// this agent knew anything. So the fence stays closed for a unit that another file names, until it may run.
+
+import type { UnitManager } from '../manager/manager.ts'
+import { tiesOf } from '../placement/ties.ts'
+import type { UnitName } from '../unit.ts'
+import { isAtRest } from './current.ts'
+import { unitHere } from './files.ts'
+import { obstacleTo } from './may-start.ts'
+import type { AgentMemory } from './memory.ts'
+
+/** Only units at rest: what runs is for the agent to stop, in good order. */
+export function barredUnits(manager: UnitManager, memory: AgentMemory): ReadonlySet<UnitName> {
+  const units = manager.units()
+  const named = new Set(units.flatMap((here) => tiesOf(unitHere(memory, here)).starts))
+  const isStarting = (name: UnitName): boolean => manager.isStarting?.(name) === true
+  // the file that named it may go before the start has begun
+  for (const name of memory.toldBarred.split(' ')) if (isStarting(name)) named.add(name)
+  const barred = units.filter((here) => {
+    if (!named.has(here.name) || !isAtRest(here)) return false
+    const unit = unitHere(memory, here)
+    if (!unit.requirements.global && memory.claims.get(unit.name)?.hash !== unit.hash) return true
+    return obstacleTo(unit, { units, isStarting }, memory) !== undefined
+  })
+  return new Set(barred.map(({ name }) => name))
+}
