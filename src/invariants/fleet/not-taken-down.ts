@@ -91,5 +91,8 @@ function isOnCallThroughout(view: View, stop: Stop): boolean {
     if (!isOnCall) return false
   }
   const before = versionsDuring(view, Math.min(up.at - behindMs(view), heardSince(view, up.at)), up.at)
-  return isOnCall && !before.some(({ snapshot }) => snapshot.jobs.get(unit)?.targetState === 'launched')
+  if (!isOnCall || before.some(({ snapshot }) => snapshot.jobs.get(unit)?.targetState === 'launched')) return false
+  // or it was called, let go and called again, and the machine had heard only of the first
+  const words = Array.from(before, ({ snapshot }) => wantedOn(snapshot, stop))
+  return words.lastIndexOf('no') <= words.indexOf('on call')
 }
