@@ -1,8 +1,18 @@
+import type { MachineId } from '../../history/event.ts'
 import { copiesOf } from './copies.ts'
 import { held, type Invariant, violated } from '../invariant.ts'
 import { eventsOf } from '../history/kinds.ts'
 import { clock } from '../history/clock.ts'
-import { behindMs, fleetIdOf, registryAt, registryOf, unitOf, versionsDuring } from './registry-history.ts'
+import {
+  behindMs,
+  fleetIdOf,
+  heardSince,
+  registryAsOf,
+  registryAt,
+  registryOf,
+  unitOf,
+  versionsDuring,
+} from './registry-history.ts'
 import { stoodStill, watchedSlowly } from '../history/stood-still.ts'
 import type { Violation } from '../verdict.ts'
 import type { View } from '../history/view.ts'
@@ -49,7 +59,7 @@ function startedAfter(view: View): Violation | undefined {
     const { at, hash, id } = up
     const unit = unitOf(view, name, hash)
     if (!unit || unit.requirements.global || fleetIdOf(view, machine) === undefined) continue
-    const from = at - behindMs(view)
+    const from = knownSince(view, machine, at)
     // nearly always it exists when it starts, so that is looked at first
     const existed = versionsDuring(view, from, at).findLast(({ snapshot }) => {
       const job = snapshot.jobs.get(name)
@@ -64,6 +74,13 @@ function startedAfter(view: View): Violation | undefined {
     }
   }
   return undefined
+}
+
+/** The fence limits how far behind a machine is only if it loses its session: that may go through another member than its watch. */
+function knownSince(view: View, machine: MachineId, at: number): number {
+  const from = at - behindMs(view)
+  const present = registryAsOf(view, at)?.machines.get(fleetIdOf(view, machine) ?? '')
+  return present === undefined || present.lost ? from : Math.min(from, heardSince(view, at))
 }
 
 /** When the registry last lost the unit with this file, before that instant. */
