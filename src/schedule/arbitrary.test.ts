@@ -32,6 +32,21 @@ describe('drawn schedules', () => {
     )
   })
 
+  test('beside a reboot by hand a FleetLock server stands still for one call, and without one for longer', () => {
+    const { machines } = cluster({ members: 1, workers: 2 })
+    const topology = { machines: machines.map((machine) => ({ ...machine, strategy: 'fleetlock' as const })) }
+    const drawn = fc.sample(scheduleArbitrary({ topology, tuning: QUICK }), { seed: 1, numRuns: 1_000 })
+    const longestHang = (byHand: boolean) =>
+      Math.max(
+        ...drawn
+          .filter((schedule) => of(schedule, 'operator-reboot').length > 0 === byHand)
+          .flatMap((schedule) => of(schedule, 'impair-fleetlock'))
+          .map(({ how, forMs }) => (how === 'hung' ? forMs : 0)),
+      )
+    expect(longestHang(true)).toBe(QUICK.callTimeoutMs)
+    expect(longestHang(false)).toBeGreaterThan(2 * QUICK.callTimeoutMs)
+  })
+
   test('a given cluster decides by its channels', () => {
     const topology = cluster({ both: 3 })
     const channelled = { machines: topology.machines.map((machine) => ({ ...machine, channel: 'beta' })) }

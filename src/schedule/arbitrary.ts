@@ -85,9 +85,9 @@ function schedulesOf(options: ScheduleOptions): fc.Arbitrary<Schedule> {
   const seeded = (setting: Setting, storms: fc.Arbitrary<readonly Step[]>): fc.Arbitrary<Schedule> =>
     fc.tuple(fc.nat({ max: 0x7fffffff }), storms).map(([seed, steps]) => {
       const schedule = { seatrial: 'schedule' as const, version: 1 as const, seed, ...setting, steps }
-      if (topology) return withLateChanges(schedule)
+      if (topology) return withShortHangs(withLateChanges(schedule))
       const varied = withSmallPages(withSameId(options.turns === true ? apartInTurns(schedule) : schedule))
-      return withLateChanges(withTimeForFloors(varied))
+      return withShortHangs(withLateChanges(withTimeForFloors(varied)))
     })
   const storiesOn = (setting: Setting) => stepsArbitrary({ ...setting, edges: edgesOf(setting) }, maxSteps ?? 12, units)
   const stories = clusters(2).chain((setting) => seeded(setting, storiesOn(setting)))
@@ -100,6 +100,20 @@ function schedulesOf(options: ScheduleOptions): fc.Arbitrary<Schedule> {
       ? fc.oneof({ weight: 3, arbitrary: stories }, { weight: 2, arbitrary: fc.noBias(barrages) })
       : stories
   return units === SAMPLE_UNITS ? drawn.map(withHabits).map(withoutDuty) : drawn // a person's own units are to run as they are
+}
+
+/**
+ * A FleetLock server that stands still for longer than its clients wait frees a slot that was taken by hand meanwhile, on any platform.
+ * So beside a reboot by hand it stands still for one call.
+ */
+function withShortHangs(schedule: Schedule): Schedule {
+  const { steps, tuning } = schedule
+  if (!steps.some((step) => step.do === 'operator-reboot')) return schedule
+  const short = (step: Step): Step =>
+    step.do === 'impair-fleetlock' && step.how === 'hung'
+      ? { ...step, forMs: Math.min(step.forMs, tuning.callTimeoutMs) }
+      : step
+  return { ...schedule, steps: steps.map(short) }
 }
 
 function settings(options: ScheduleOptions): fc.Arbitrary<Setting> {
