@@ -105,6 +105,12 @@ async function build(
         .argParser(some)
         .conflicts(['seed', 'shard', 'workers', 'pace', 'patience', 'queue']),
     )
+    .addOption(
+      new Option(
+        '--around <files...>',
+        'draw none: look at schedules that are much like these, or like those of these runs',
+      ).conflicts(['every', 'topology', 'units', 'pace', 'updates', 'fleet', 'queue']),
+    )
     .option('--shard <index/of>', 'look at this share of the schedules, on one machine of several', shard)
     .addOption(
       new Option('--pace <name>', 'the times to draw')

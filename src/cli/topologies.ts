@@ -9,7 +9,7 @@ import { hasHours } from '../machine/window.ts'
 import { count } from '../reporting/time-words.ts'
 import type { Pace } from '../schedule/arbitrary.ts'
 import { pacedFor } from '../schedule/own-times.ts'
-import type { Schedule } from '../schedule/schedule.ts'
+import { unitsOf } from '../schedule/with-units.ts'
 import { UsageError } from './exit.ts'
 import { readSchedule, readSetting } from './files.ts'
 
@@ -37,15 +37,6 @@ export async function clusterOf(text: string): Promise<OwnCluster> {
   const brings = steps.some((step) => 'file' in step)
   const units = brings && hasFleet(topology) ? unitsOf(await readSchedule(text)) : []
   return { topology, tuning, startsAt, apps, ...(units.length > 0 && { unitFiles: units }) }
-}
-
-/** Each with the text that is brought first, by whichever step. */
-function unitsOf({ steps }: Schedule): readonly DrawnUnit[] {
-  const texts = new Map<string, string>()
-  for (const step of steps) {
-    if ('file' in step && step.file !== undefined && !texts.has(step.unit)) texts.set(step.unit, step.file)
-  }
-  return [...texts].map(([name, file]) => ({ name, text: file }))
 }
 
 /** What a hunt makes of a cluster's file, as one line. */

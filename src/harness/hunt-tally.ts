@@ -1,7 +1,7 @@
 // What a hunt has seen so far, in numbers.
 
-import type { Event } from '../history/event.ts'
 import { onlyUntried, onlyWaits } from './judge.ts'
+import { Pairs } from './pairs.ts'
 import type { Tried } from './trial.ts'
 
 /** How much of what is possible was tried, where nothing was drawn. */
@@ -42,11 +42,10 @@ export class Tally {
   readonly #broken: Record<string, number> = {}
   readonly #goals: Record<string, number> = {}
   readonly #steps: Record<string, number> = {}
-  /** For each kind those that followed it. */
-  readonly #pairs: Map<string, Set<string>> | undefined
+  readonly #pairs: Pairs | undefined
 
   constructor({ pairs = false }: { readonly pairs?: boolean } = {}) {
-    if (pairs) this.#pairs = new Map()
+    if (pairs) this.#pairs = new Pairs()
   }
 
   add({ judgement, recording, schedule }: Tried): void {
@@ -64,7 +63,13 @@ export class Tally {
       const kind = schedule.steps[event.step - 1]?.do
       if (kind !== undefined) this.#steps[kind] = (this.#steps[kind] ?? 0) + 1
     }
-    if (this.#pairs) addPairs(this.#pairs, recording.events)
+    this.#pairs?.add(recording.events)
+  }
+
+  /** One more run, which says nothing. */
+  passOver(): undefined {
+    this.runs++
+    this.#undecided++
   }
 
   at(ms: number): HuntTally {
@@ -78,22 +83,8 @@ export class Tally {
       ...ifAny({ ...this.#broken }),
       goals: { ...this.#goals },
       steps: { ...this.#steps },
-      ...(this.#pairs && {
-        pairs: [...this.#pairs].flatMap(([kind, next]) => [...next].map((other) => `${kind} > ${other}`)),
-      }),
+      ...(this.#pairs && { pairs: this.#pairs.all }),
     }
-  }
-}
-
-function addPairs(pairs: Map<string, Set<string>>, events: readonly Event[]): void {
-  const last = new Map<string, string>()
-  for (const { source, kind } of events) {
-    const before = last.get(source)
-    last.set(source, kind)
-    if (before === undefined) continue
-    const next = pairs.get(before)
-    if (next) next.add(kind)
-    else pairs.set(before, new Set([kind]))
   }
 }
 

@@ -23,6 +23,11 @@ export interface HunterOptions extends ScheduleOptions, OwnPromises {
   readonly clock: () => number
   /** Looks for this invariant's violation alone; absent: for any. */
   readonly invariant?: string
+  /**
+   * The schedules of which all others are changes; absent: they are drawn. A change may ask what no platform can do, such as to keep a
+   * lone member serving while it reboots: where the reference breaks a promise too, it says nothing of another.
+   */
+  readonly around?: readonly Schedule[] | undefined
   /** Asked after each trial: true ends the hunt with what it has. */
   readonly stop?: () => boolean
   /** Whether a find need not be made any smaller. Absent: it is made as small as it gets. */
@@ -72,8 +77,9 @@ export class Hunter {
   /** Runs one schedule, and counts it. */
   look(schedule: Schedule, tally: Tally): Hit | undefined {
     const tried = this.#runToItsFind(schedule)
-    tally.add(tried)
     this.#options.onTried?.(tried)
+    if (this.#asksTooMuch(schedule, tried)) return tally.passOver()
+    tally.add(tried)
     const score = eventfulness(tried)
     if (score > this.#mostEventful) {
       this.#mostEventful = score
@@ -84,6 +90,13 @@ export class Hunter {
     return this.#hit(tried) ?? (mayTell ? this.#hit(this.#runToItsFind(withMoreTime(schedule))) : undefined)
   }
 
+  #asksTooMuch(schedule: Schedule, tried: Tried): boolean {
+    const { world, platform, around } = this.#options
+    if (around === undefined || platform === reference || around.includes(schedule)) return false
+    if (tried.judgement.verdict !== 'violated') return false
+    return runTrialNow(world, tried.schedule, reference).judgement.verdict === 'violated'
+  }
+
   #hit(tried: Timed): Hit | undefined {
     const { judgement, recording } = tried
     const invariant = this.#options.invariant ?? causeOf(judgement, recording.events)?.invariant
@@ -92,7 +105,7 @@ export class Hunter {
 
   /** The smallest schedule that breaks the same promise. */
   shrink({ tried }: Hit, invariant: string): Shrunk {
-    const { clock, stop = () => false, isSmallEnough = () => false, topology, units } = this.#options
+    const { clock, stop = () => false, isSmallEnough = () => false, topology, units, around } = this.#options
     const { world, platform, onTrial } = this.#options
     const { schedule } = tried
     const began = clock()
@@ -118,10 +131,10 @@ export class Hunter {
     }
     const standsStill = tried.recording.events.at(-1)?.kind === 'program.crashed'
     const small = minimise(schedule, fails, {
-      keepTopology: topology !== undefined,
+      keepTopology: (topology ?? around) !== undefined,
       // one or two members have no quorum during any reboot of one, and that would be all that is left of the find
       leastMembers: invariant === etcdQuorum.id ? 3 : 1,
-      keepFiles: units !== undefined,
+      keepFiles: (units ?? around) !== undefined,
       history: () => history,
       stop: () => isDone || stop() || events > MOST_EVENTS || (standsStill && clock() - began > STANDSTILL_MS),
     })

@@ -45,3 +45,12 @@ export function withUnits(schedule: Schedule, files: readonly DrawnUnit[]): Sche
     .map(({ name, text }): Step => ({ when: { at: 0 }, do: 'start-unit', machine, unit: name, file: text }))
   return { ...schedule, steps: [...starts, ...steps] }
 }
+
+/** The units that its steps bring, each with the text that is brought first, by whichever step. */
+export function unitsOf({ steps }: Schedule): readonly DrawnUnit[] {
+  const texts = new Map<string, string>()
+  for (const step of steps) {
+    if ('file' in step && step.file !== undefined && !texts.has(step.unit)) texts.set(step.unit, step.file)
+  }
+  return [...texts].map(([name, file]) => ({ name, text: file }))
+}

@@ -10,6 +10,7 @@ import { hasFleet } from '../../machine/topology.ts'
 import { printableLine } from '../../reporting/printable.ts'
 import { type ContainerFlags, refuseWithoutCompose } from '../containers/flags.ts'
 import { EXIT, exitOf, type ExitCode, UsageError } from '../exit.ts'
+import { readAround, wordsOf } from '../hunting/around.ts'
 import { HuntThreads } from '../hunting/drive.ts'
 import { huntedOf } from '../hunting/hunted.ts'
 import type { Quiet } from '../hunting/news.ts'
@@ -39,6 +40,8 @@ export interface HuntCommandOptions extends ContainerFlags {
   readonly shard?: Shard
   /** Every schedule of up to so many steps, in place of drawn ones. */
   readonly every?: number
+  /** Schedules, runs or folders of them: those that are much like them, in place of drawn ones. */
+  readonly around?: readonly string[]
   /** Absent: the times of the cluster's file, or mixed. */
   readonly pace?: Pace
   readonly updates: DrawnUpdates
@@ -85,11 +88,14 @@ export async function huntCommand(options: HuntCommandOptions, command?: Command
     if (idle?.isAll) throw new UsageError(`--units: ${why}`)
     if (idle) warn(`${paint.yellow('undecided')} ${why}`)
   }
+  const around = options.around && (await readAround(options.around, options.platform))
   const seed = options.seed ?? freshSeed()
   const heading = options.every === undefined ? [`${paint.dim('seed')}     ${seed}`] : []
   if (own) heading.push(`${paint.dim('cluster')}  ${takenFrom({ ...own, unitFiles }, options.pace)}`)
+  if (around) heading.push(`${paint.dim('around')}   ${wordsOf(around)}`)
   const job = {
-    platform: options.platform,
+    platform: around?.platform ?? options.platform,
+    around: around?.schedules,
     seed,
     maxRuns: options.runs ?? MOST_RUNS,
     maxMs: secondsOf(options) * 1000,

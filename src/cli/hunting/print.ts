@@ -90,6 +90,9 @@ function printHeld(tally: HuntTally, until: string, own: OwnPromises): void {
   print(`${paint.dim('met')}      ${met.map(({ id }) => `${id} (${tally.goals[id]})`).join(', ')}`)
   if (missed.length > 0) print(`${paint.yellow('not met')}  ${missed.map(({ id }) => id).join(', ')}`)
   const { undecided, waiting } = tally
-  if (undecided > waiting) print(`${paint.yellow('undecided')} ${undecided - waiting} schedules did not settle`)
+  if (undecided > waiting)
+    print(
+      `${paint.yellow('undecided')} ${undecided - waiting} schedules did not settle, or said nothing for another reason`,
+    )
   if (waiting > 0) print(`${paint.dim('waiting')}  in ${waiting} schedules machines still waited to reboot at the end`)
 }

@@ -7,6 +7,7 @@ import { setImmediate } from 'node:timers/promises'
 import { parentPort, workerData } from 'node:worker_threads'
 import { ownUnits } from '../../actions/unit-pool.ts'
 import type { DrawnUnit } from '../../actions/units-arbitrary.ts'
+import { Neighbourhood } from '../../harness/around/neighbourhood.ts'
 import { BATCH, Batches } from '../../harness/draws.ts'
 import { type HuntOptions, YIELD_MS } from '../../harness/hunt.ts'
 import { type HuntTally, Tally } from '../../harness/hunt-tally.ts'
@@ -85,10 +86,11 @@ async function work({ job, cells }: ThreadData): Promise<void> {
   let run = 0
   const units = unitFiles && ownUnits(unitFiles)
   const every = job.every === undefined ? undefined : everyOne({ ...rest, ...(units && { units }) }, job.every)
+  const made = every ?? (job.around && new Neighbourhood(job.around, seed))
   const options: HunterOptions = {
     ...rest,
     ...(units && { units }),
-    ...(every && { onTried: (tried: Tried) => every.saw(tried) }),
+    ...(made && { onTried: (tried: Tried) => made.saw(tried) }),
     ...(await ownPromises()),
     // the reference does nothing to its thread
     ...(path !== undefined && { onTrial: (schedule: Schedule) => tell({ kind: 'trial', run, schedule }) }),
@@ -99,7 +101,7 @@ async function work({ job, cells }: ThreadData): Promise<void> {
     stop: () => shared.stopped,
   }
   const hunter = new Hunter(options)
-  const batches = every ?? new Batches(options, seed)
+  const batches = made ?? new Batches(options, seed)
   const began = clock()
   const isLate = (): boolean => shared.stopped || clock() - began >= maxMs
   const told = new Set<string>()

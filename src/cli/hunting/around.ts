@@ -1,0 +1,77 @@
+// What `hunt --around` names: schedules, runs, and folders of either.
+
+import { readdirSync } from 'node:fs'
+import { join } from 'node:path'
+import { printableLine } from '../../reporting/printable.ts'
+import { count } from '../../reporting/time-words.ts'
+import type { Schedule } from '../../schedule/schedule.ts'
+import { UsageError } from '../exit.ts'
+import { readSchedule } from '../files.ts'
+import { statOf } from '../read-text.ts'
+import { reasonOf } from '../replace-file.ts'
+import { filesOfRunIn, runAt, SCHEDULES } from '../run-files.ts'
+import { refuseTypos } from '../slips.ts'
+import { platformBeside, platformOf } from '../stored-run.ts'
+import { isYaml } from '../yaml.ts'
+
+export interface Around {
+  /** Each once. */
+  readonly schedules: readonly Schedule[]
+  /** As `--platform` takes it; undefined: the reference. */
+  readonly platform: string | undefined
+}
+
+/**
+ * @param typed the platform that was asked for; undefined: that of the runs
+ * @throws UsageError
+ */
+export async function readAround(paths: readonly string[], typed: string | undefined): Promise<Around> {
+  const files = paths.flatMap((path) => {
+    const found = schedulesAt(path)
+    if (found.length === 0) throw new UsageError(`${path}: has no schedule, expected some, or the directory of a run`)
+    return found
+  })
+  const schedules = new Map<string, Schedule>()
+  for (const file of files) {
+    const schedule = await readSchedule(file)
+    refuseTypos(file, schedule)
+    schedules.set(JSON.stringify(schedule), schedule)
+  }
+  return { schedules: [...schedules.values()], platform: typed ?? (await platformOfAll(files)) }
+}
+
+export const wordsOf = ({ schedules, platform }: Around): string =>
+  `${count(schedules.length, 'schedule')}, on ${platform === undefined ? 'the reference' : printableLine(platform)}`
+
+/** Of a run the schedule that was run and the one that was drawn, and those of its other finds. */
+function schedulesAt(named: string): readonly string[] {
+  const path = SCHEDULES.some((name) => named.endsWith(name)) ? named : runAt(named)
+  if (statOf(path)?.isDirectory() !== true) return [path]
+  const isRun = filesOfRunIn(path).length > 0
+  return namesIn(path).flatMap((name) => {
+    const below = join(path, name)
+    if (statOf(below)?.isDirectory() === true) return schedulesAt(below)
+    return (isRun ? SCHEDULES.includes(name) : /\.json$/i.test(name) || isYaml(name)) ? [below] : []
+  })
+}
+
+function namesIn(folder: string): readonly string[] {
+  try {
+    return readdirSync(folder)
+      .filter((name) => !name.startsWith('.'))
+      .toSorted()
+  } catch (cause) {
+    throw new UsageError(`${folder}: cannot be read (${reasonOf(cause)})`, { cause })
+  }
+}
+
+/** On the reference a hunt around the bug of another platform would hold, and say nothing. */
+async function platformOfAll(files: readonly string[]): Promise<string | undefined> {
+  const platforms = new Set<string | undefined>()
+  for (const file of files) {
+    const beside = await platformBeside(file)
+    if (beside) platforms.add(await platformOf(file, beside))
+  }
+  if (platforms.size > 1) throw new UsageError('--around: these ran on several platforms, expected --platform with one')
+  return [...platforms][0]
+}
