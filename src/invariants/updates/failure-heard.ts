@@ -4,6 +4,7 @@ import { each, type Invariant } from '../invariant.ts'
 import { eventsAmong, hasSlots } from '../history/kinds.ts'
 import { clock } from '../history/clock.ts'
 import type { View } from '../history/view.ts'
+import { reportCameLate } from './late-reports.ts'
 
 type Failed = EventOf<'update.failed'> | EventOf<'update.refused'>
 
@@ -24,6 +25,7 @@ export const failureHeard: Invariant = {
   judge: (view) =>
     each(answersAfter(view), ({ failed, checked }) => {
       if (checked.result !== 'denied' || checked.why !== APP_STATUS.updateInProgress) return undefined
+      if (reportCameLate(view, failed.at, checked)) return undefined
       const { machine, version, at } = failed
       return {
         says: `${machine} was told at ${clock(checked.at)} that its update is in progress, though that to ${version} had failed at ${clock(at)}.`,

@@ -4,6 +4,7 @@ import { each, type Invariant } from '../invariant.ts'
 import { clock } from '../history/clock.ts'
 import { eventsAmong } from '../history/kinds.ts'
 import type { View } from '../history/view.ts'
+import { reportCameLate } from './late-reports.ts'
 
 interface Answer {
   readonly granted: EventOf<'rollout.granted'>
@@ -23,6 +24,7 @@ export const grantHeard: Invariant = {
   judge: (view) =>
     each(answersTo(view), ({ granted, checked }) => {
       if (checked.result !== 'denied' || checked.why !== APP_STATUS.updateInProgress) return undefined
+      if (reportCameLate(view, granted.at, checked)) return undefined
       const { machine, version, at } = granted
       return {
         says: `${machine} was told at ${clock(checked.at)} that its update is in progress, though it had never heard of ${version}, which it was granted at ${clock(at)}.`,
