@@ -34,7 +34,9 @@ const DAY_MS = 24 * 60 * 60_000
  */
 function behindAt(view: View, { track, version, at }: EventOf<'rollout.finished'>): InstanceVersion | undefined {
   const { callTimeoutMs } = view.tuning
-  const countedFrom = at - callTimeoutMs
+  // a server that does not hear what became of its write says it late: it had counted when it stored the last success
+  const success = instancesOf(view).findLast((known) => known.event.at <= at && isSuccess(known, track, version))
+  const countedFrom = Math.min(at - callTimeoutMs, success?.event.at ?? at)
   const last = new Map<string, InstanceVersion>()
   for (const known of instancesOf(view)) {
     const { event, instance, previous } = known
@@ -56,3 +58,9 @@ function behindAt(view: View, { track, version, at }: EventOf<'rollout.finished'
       !/^\{.*\}$/s.test(instance.machine),
   )
 }
+
+const isSuccess = ({ instance, previous }: InstanceVersion, track: string, version: string): boolean =>
+  instance?.track === track &&
+  instance.version === version &&
+  instance.status === 'Complete' &&
+  previous?.updateInProgress === true
