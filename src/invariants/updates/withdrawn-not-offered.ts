@@ -37,9 +37,12 @@ export const withdrawnNotOffered: Invariant = {
   judge: (view) => both(each(answersAfter(view), offeredAllTheSame), () => each(barredOffers(view), (offer) => offer)),
 }
 
+/** A machine looks at what it has of the payload before it notes an offer, in milliseconds. */
+const DISK_MS = 100
+
 /** A machine that does not take an offer may have told the server why, by a second call, before it notes the answer. */
 const decidedSince = ({ tuning }: View, at: number, why: string | undefined): number =>
-  at - (why === undefined ? 1 : 2) * tuning.callTimeoutMs
+  at - (why === undefined ? 1 : 2) * tuning.callTimeoutMs - DISK_MS
 
 function offeredAllTheSame({ checked, withdrawn }: Answer): Violation | undefined {
   const { machine, result, version, at, id } = checked
