@@ -22,7 +22,7 @@ export interface KnownOfUnits {
 export function* pendingOn(known: KnownOfUnits, id: MachineId): Generator<string> {
   const { snapshot, shown, processes } = known
   const { units, unknown } = desiredOn(snapshot, id)
-  const called = onCall(units)
+  const called = onCall(new Map([...unreadableOn(snapshot, id, unknown), ...units]))
   const timers = [...units.values()].filter(
     ({ unit, targetState }) => unit.name.endsWith('.timer') && targetState === 'launched',
   )
@@ -46,6 +46,18 @@ export function* pendingOn(known: KnownOfUnits, id: MachineId): Generator<string
   }
   for (const name of shown?.keys() ?? []) {
     if (!units.has(name) && !unknown.includes(name)) yield `${name} is still loaded on ${id}`
+  }
+}
+
+/** Units of the machine whose target state cannot be read, as loaded ones: systemd starts them for others, and others for them. */
+function* unreadableOn(
+  { jobs }: Snapshot,
+  id: MachineId,
+  unknown: readonly string[],
+): Generator<[string, DesiredUnit]> {
+  for (const name of unknown) {
+    const job = jobs.get(name)
+    if (job?.unit && job.target === id) yield [name, { unit: job.unit, targetState: 'loaded', job }]
   }
 }
 
