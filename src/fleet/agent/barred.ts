@@ -25,3 +25,9 @@ export function barredUnits(manager: UnitManager, memory: AgentMemory): Readonly
   })
   return new Set(barred.map(({ name }) => name))
 }
+
+/** The manager forgets a deadline with the unit's file: it has to be told again for the next file of that name. */
+export function forgetBar(memory: AgentMemory, name: UnitName): void {
+  const others = memory.toldBarred.split(' ').filter((each) => each !== name)
+  memory.toldBarred = others.join(' ')
+}

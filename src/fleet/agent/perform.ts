@@ -7,6 +7,7 @@ import { desiredOn } from '../placement/desired.ts'
 import type { Snapshot } from '../snapshot.ts'
 import type { Unit, UnitName } from '../unit.ts'
 import { serialiseUnitFile } from '../unit-file/serialise.ts'
+import { forgetBar } from './barred.ts'
 import { askForClaim } from './claiming.ts'
 import { taskFailed } from './failed.ts'
 import { tellFence } from './fence.ts'
@@ -106,6 +107,7 @@ const OPERATIONS: { readonly [Kind in UnitTask['kind']]: Operation<Kind> } = {
     if (outcome.kind === 'fail') return outcome
     memory.unloading.delete(name)
     memory.asked.delete(name)
+    forgetBar(memory, name)
     memory.files.set(name, wanted.unit)
     memory.filesChanged = true
     return outcome
