@@ -30,6 +30,19 @@ describe('a deadline', () => {
     expect(bench.ran).toEqual(['main: app --ignore-term'])
   })
 
+  test("units that are started by each other's failure can be started again once they are allowed", () => {
+    const bench = new ManagerBench()
+    const other = 'b.service'
+    bench.do(bench.manager.allow(new Set([A, other]), () => 1_000))
+    bench.launch(A, `[Unit]\nOnFailure=${other}\n${FOREVER}`)
+    bench.launch(other, `[Unit]\nOnFailure=${A}\n${FOREVER}`)
+    bench.pass(1_100)
+    bench.do(bench.manager.allow(new Set([A, other]), () => Infinity))
+    for (const name of [A, other]) bench.do(bench.manager.start(name))
+    bench.pass(100)
+    expect([bench.state(A), bench.state(other)]).toEqual(['loaded active/running', 'loaded active/running'])
+  })
+
   test('a unit that is stopping is killed too, whatever it is at', () => {
     const bench = allowed(1_000)
     bench.do(bench.manager.stop(A))

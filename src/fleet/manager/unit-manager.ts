@@ -39,7 +39,10 @@ class Manager implements RunningManager {
   /** Units whose programs are to be started, and notice that deadlines have changed. */
   readonly #notifications = new Mailbox<LoadedUnit | 'deadlines'>()
   readonly #subscribers: Mailbox<'changed'>[] = []
-  readonly #jobs = new Jobs((name) => this.#ordered(name) ?? this.#units.get(name))
+  readonly #jobs = new Jobs(
+    (name) => this.#ordered(name) ?? this.#units.get(name),
+    (name) => this.#trigger(name),
+  )
   #shown: readonly ManagedUnit[] | undefined
   #booted = 0
 
@@ -184,7 +187,10 @@ class Manager implements RunningManager {
     yield* this.#jobs.look()
   }
 
-  /** What a timer starts is refused as what anybody starts. */
+  /**
+   * What a timer or a failure starts is refused as what anybody starts. Were it tried, it would fail in turn, and units that stand
+   * in for each other would use up their start limits behind a closed fence.
+   */
   *#trigger(name: UnitName): Program<void> {
     if ((yield* now()) < this.#deadlines.until(name)) yield* this.#jobs.start(name)
   }

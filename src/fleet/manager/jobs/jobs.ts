@@ -20,15 +20,20 @@ type Seen = 'up' | 'restarts' | 'goes-down' | 'ended' | 'failed'
 
 export class Jobs {
   readonly #unit: (name: UnitName) => LoadedUnit | undefined
+  readonly #trigger: (name: UnitName) => Program<void>
   readonly #jobs = new Map<UnitName, Job>()
   readonly #seen = new Map<UnitName, Seen>()
   #links = new Links()
   /** Whether `look` is running; `again`: something has changed meanwhile, and it makes another round. */
   #looking: 'no' | 'yes' | 'again' = 'no'
 
-  /** @param unit undefined: it is not there */
-  constructor(unit: (name: UnitName) => LoadedUnit | undefined) {
+  /**
+   * @param unit undefined: it is not there
+   * @param trigger starts a unit because another one has ended, if it may run
+   */
+  constructor(unit: (name: UnitName) => LoadedUnit | undefined, trigger: (name: UnitName) => Program<void>) {
     this.#unit = unit
+    this.#trigger = trigger
   }
 
   /** Reads the units' relations anew. */
@@ -200,7 +205,7 @@ export class Jobs {
   }
 
   *#startAll(link: 'onFailure' | 'onSuccess', name: UnitName): Program<void> {
-    for (const other of this.#links.of(link, name)) yield* this.start(other)
+    for (const other of this.#links.of(link, name)) yield* this.#trigger(other)
   }
 }
 
