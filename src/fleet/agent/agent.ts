@@ -23,7 +23,10 @@ import { wakeUp } from './wake.ts'
 /** Runs until it is cancelled. Its units run on, and the next agent of the same boot finds them in the manager. */
 export function* fleetAgent(parts: FleetParts, rules: AgentRules = AGENT_RULES): Program<void> {
   const memory = freshMemory()
-  for (const { name } of parts.manager.units()) if (parts.manager.isLeaving?.(name)) memory.unloading.add(name)
+  for (const { name } of parts.manager.units()) {
+    memory.inherited.add(name)
+    if (parts.manager.isLeaving?.(name)) memory.unloading.add(name)
+  }
   const concerned = (): readonly ManagedUnit[] | undefined => (isIdle(memory) ? parts.manager.units() : undefined)
   parts.cache.subscribe(memory.wake, agentInterest(parts.config.machine, concerned))
   parts.manager.subscribe(memory.wake)

@@ -15,7 +15,7 @@ import type { FleetParts } from '../daemon.ts'
 import type { ManagedUnit, Until } from '../manager/manager.ts'
 import type { Session } from '../session/session.ts'
 import type { UnitName } from '../unit.ts'
-import { barredUnits } from './barred.ts'
+import { barredUnits, noteInherited } from './barred.ts'
 import { mayRun } from './current.ts'
 import { unitHere } from './files.ts'
 import type { AgentMemory } from './memory.ts'
@@ -86,11 +86,13 @@ export function* tellFence(parts: FleetParts, memory: AgentMemory, rules: FenceR
   const running = new Set(units.filter(mayRun).map(({ name }) => name))
   for (const name of memory.fenced) if (!running.has(name)) memory.fenced.delete(name)
   const barred = barredUnits(manager, memory)
+  noteInherited(parts, memory, barred)
   const guarded = new Set([...guardedUnits(memory, units)].filter((name) => !barred.has(name)))
   // a global unit may have a deadline from when it was another unit: that would move no more, and the unit would be killed
   const exempt = units.map(({ name }) => name).filter((name) => !guarded.has(name) && !barred.has(name))
   yield* tellForGood(parts, memory, 'toldExempt', exempt, ALWAYS)
-  yield* tellForGood(parts, memory, 'toldBarred', [...barred], NEVER)
+  const closed = [...barred].filter((name) => !memory.inherited.has(name))
+  yield* tellForGood(parts, memory, 'toldBarred', closed, NEVER)
   if (memory.lease === undefined && memory.fenced.size === 0) return
   const withSession = memory.fenced.size === 0
   const names = [...guarded].sort().join(' ')

@@ -38,6 +38,8 @@ export interface AgentMemory {
   toldExempt: string
   /** And those that systemd must not start. */
   toldBarred: string
+  /** Units that keep the deadline which the agent before gave them, while this one has yet to get their claims. */
+  readonly inherited: Set<UnitName>
   /** Files were put there or went since the last reload. An agent that has just begun cannot tell. */
   filesChanged: boolean
   /** The last pass left something undone: the next one follows after `agentIntervalMs`, even if nothing changes. */
@@ -60,6 +62,7 @@ export const freshMemory = (): AgentMemory => ({
   toldDeadline: undefined,
   toldExempt: '',
   toldBarred: '',
+  inherited: new Set(),
   filesChanged: true,
   retryNeeded: false,
   attempts: new Attempts(),

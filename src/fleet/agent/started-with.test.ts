@@ -1,6 +1,6 @@
 // Units that systemd starts with others: each machine has claims to get for all of them first.
 
-import { describe, expect, test } from '@jest/globals'
+import { describe, expect, jest, test } from '@jest/globals'
 import { destroyUnit, setTargetState } from '../registry/units.ts'
 import { agentTrial, fileOf } from './agent-fixture.ts'
 
@@ -95,4 +95,21 @@ describe('an app that is only to be loaded, and that its sidekick requires', () 
     expect(stops(t.m0.manager.orders)).toHaveLength(1)
     expect(t.m0.manager.unit(APP)?.alive).toBe(false)
   })
+})
+
+test('a new agent does not close the fence for a unit on call while it gets its claim again', () => {
+  const t = agentTrial()
+  const first = t.m0.daemon()
+  t.pass(1000)
+  t.create(SIDEKICK, 'launched', BOUND)
+  t.create(APP, 'loaded')
+  for (const unit of [APP, SIDEKICK]) t.schedule(unit, 'm0')
+  t.pass(1000)
+  first.crash()
+  const allow = jest.spyOn(t.m0.manager, 'allow')
+  t.m0.daemon()
+  t.pass(1000)
+  const deadlines = allow.mock.calls.filter(([units]) => units.has(APP)).map(([, until]) => until())
+  expect(deadlines.length).toBeGreaterThan(0)
+  expect(deadlines).not.toContain(-Infinity)
 })
