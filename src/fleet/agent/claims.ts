@@ -12,7 +12,7 @@
 import type { FleetFact, MachineId } from '../../history/event.ts'
 import { fail, type Outcome, type Program, record } from '../../runtime/operation.ts'
 import { type Compare, type KeyValue, type LeaseId, range, type TxnAnswer, txn } from '../../store/contract.ts'
-import { jobKey, presenceKey } from '../registry/keys.ts'
+import { jobKey, lastPresenceKey, presenceKey } from '../registry/keys.ts'
 import type { Snapshot } from '../snapshot.ts'
 import type { UnitName } from '../unit.ts'
 import type { Claim } from './memory.ts'
@@ -145,4 +145,17 @@ export function* unclaim(
     yield* record<FleetFact>({ kind: 'unit.unclaimed', unit, machine, hash, revision: removed.value.revision })
   }
   return { kind: 'ok', value: undefined }
+}
+
+/** Deletes claims of a machine that has left, trying once. Not if a host has its id again: they may be that one's. */
+export function* unclaimAfterLeaving(machine: MachineId, units: readonly UnitName[]): Program<void> {
+  const keys = units.map((unit) => jobKey(unit, 'job-state'))
+  yield* txn({
+    compares: [
+      { target: 'create-revision', key: lastPresenceKey(machine), relation: '=', operand: 0 },
+      ...keys.map((key): Compare => ({ target: 'value', key, relation: '=', operand: machine })),
+    ],
+    then: keys.map((key) => ({ kind: 'delete', key })),
+    otherwise: [],
+  })
 }

@@ -7,7 +7,7 @@ import type { ManagedUnit, UnitManager } from '../manager/manager.ts'
 import { claimsOf } from '../placement/claims-of.ts'
 import { tiesOf } from '../placement/ties.ts'
 import type { UnitName } from '../unit.ts'
-import { unclaim } from './claims.ts'
+import { unclaim, unclaimAfterLeaving } from './claims.ts'
 import { calledAtLast, isAtRest, mayRun } from './current.ts'
 import { keepFence } from './fence.ts'
 import { noteFiles } from './files.ts'
@@ -28,7 +28,15 @@ export function* drain(parts: FleetParts): Program<void> {
     yield* manager.allow(new Set(manager.units().map(({ name }) => name)), () => -Infinity)
     yield* untilAllStopped(parts, config.tuning.fenceMs, () => giveBackStopped(parts, memory))
   }
-  if (!manager.units().some(mayRun)) yield* session.leave()
+  if (manager.units().some(mayRun)) return
+  const hadSession = session.lease !== undefined
+  yield* session.leave()
+  // a claim that was on its way when the agent ended shows only now; without a session no other can follow
+  const late =
+    hadSession && cache.snapshot
+      ? claimsOf(cache.snapshot, config.machine).filter((name) => !memory.busy.has(name))
+      : []
+  if (late.length > 0) yield* unclaimAfterLeaving(config.machine, late)
 }
 
 function* stopAll(parts: FleetParts, memory: AgentMemory): Program<void> {
