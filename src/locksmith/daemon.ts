@@ -23,9 +23,9 @@ import { isOpen, openAround, type RebootWindow } from './window.ts'
 /** What the machine tells its daemon. */
 export type Notice = 'boot-good' | 'reboot-wanted'
 
-/** Outlives the daemons of a boot. Once it is over, a slot that a daemon finds is not the one that the machine booted with. */
+/** Outlives the daemons of a boot. Once it is over in a group, a slot that a daemon finds there is not the one that the machine booted with. */
 export interface Soak {
-  isOver: boolean
+  readonly overIn: Set<string>
 }
 
 export interface LocksmithConfig {
@@ -102,12 +102,12 @@ export function* beforeRelease(config: LocksmithConfig): Program<void> {
  * unlock ends it, and it holds while the machine is down. After a crash in its middle it begins anew.
  */
 export function* soak(
-  { soakMs, soak: ofBoot }: Pick<LocksmithConfig, 'soakMs' | 'soak'>,
+  { group, soakMs, soak: ofBoot }: Pick<LocksmithConfig, 'group' | 'soakMs' | 'soak'>,
   mayHaveSlot?: () => Program<boolean>,
 ): Program<void> {
-  if (soakMs === undefined || ofBoot?.isOver) return
+  if (soakMs === undefined || ofBoot?.overIn.has(group)) return
   if (mayHaveSlot === undefined || (yield* mayHaveSlot())) yield* sleep(soakMs)
-  if (ofBoot) ofBoot.isOver = true
+  ofBoot?.overIn.add(group)
 }
 
 function* hasSlot({ group, machine, backoffMs }: LocksmithConfig): Program<boolean> {

@@ -61,10 +61,10 @@ export function* fleetLockDaemon(context: MachineContext, notices: Mailbox<Notic
   const client = clientOf(context)
   const inherited = underway !== undefined && (yield* underway.any())
   const wanted = yield* bootGood(notices)
-  const [{ reconcileMs }, { soakMs }] = [tuning, spec]
+  const [{ reconcileMs }, { group, soakMs }] = [tuning, spec]
   if (os && hasStore)
     yield* spawn('other groups', leaveOtherGroups({ ...client, machine: spec.id, reconcileMs, soakMs }))
-  if (soakMs !== undefined) yield* soak({ soakMs, soak: context.soak }) // whether it has a slot only the server knows
+  if (soakMs !== undefined) yield* soak({ group, soakMs, soak: context.soak }) // whether it has a slot only the server knows
   const reports = new SteadyReports(context, client)
   yield* reports.make()
   if (!wanted) yield* rebootWanted(notices, reports.next, reports.make)

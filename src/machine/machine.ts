@@ -61,7 +61,7 @@ class Machine {
 
   constructor(context: MachineContext, platform: Platform) {
     const underway = new InFlightRequests()
-    const soak = { isOver: false }
+    const soak = { overIn: new Set<string>() }
     const writes = new OwnLockWrites(context.spec.id)
     this.#context = { ...context, underway, soak, init: this.#init, fleet: fleetHandle(context, platform) }
     this.#delivered = context.spec

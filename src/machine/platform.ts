@@ -33,7 +33,7 @@ export interface MachineContext {
   readonly server?: string | undefined
   /** What runs; absent where the machine does not update itself. */
   readonly os?: RunningOs | undefined
-  /** Whether this boot has soaked. */
+  /** In which groups this boot has soaked. */
   readonly soak?: Soak | undefined
   /** What its lock daemon has told a FleetLock server. */
   readonly underway?: InFlightRequests | undefined
