@@ -40,14 +40,17 @@ function* turnsOf(view: View): Generator<Turn> {
   const specs = new Map(soaking.map((spec) => [spec.id, spec]))
   const goods = Map.groupBy(eventsOf(view, 'boot.good'), ({ machine }) => machine)
   const boots = new Map([...goods].map(([machine, events]) => [machine, new Timeline(events, ({ at }) => at)]))
-  const taken = new Map<string, number>()
-  for (const { version, attempt } of explanations(view)) {
+  const taken = new Map<string, Explanation>()
+  for (const explanation of explanations(view)) {
+    const { version, attempt } = explanation
     const keyOf = (holder: MachineId): string => JSON.stringify([version.group, holder])
-    for (const holder of version.added) taken.set(keyOf(holder), version.event.at)
+    for (const holder of version.added) taken.set(keyOf(holder), explanation)
     for (const holder of version.removed) {
       const [spec, begun] = [specs.get(holder), ownRelease(attempt, holder)]
       const good = begun && boots.get(holder)?.lastUntil(begun.at)
-      if (!spec || !good || (taken.get(keyOf(holder)) ?? Infinity) >= good.at) continue
+      const took = taken.get(keyOf(holder))
+      if (!spec || !good || !took || took.version.event.at >= good.at) continue
+      if (took.attempt?.begun.source === good.source) continue // this boot took it, for a reboot by hand that came to nothing
       yield { holder, soakMs: inForce(view, spec, begun.at).soakMs ?? 0, good, begun }
     }
   }
