@@ -1,9 +1,11 @@
-import type { MachineId } from '../../history/event.ts'
+import type { EventOf, MachineId } from '../../history/event.ts'
+import { FLEETLOCK_HOST } from '../../machine/topology.ts'
 import { inForce } from '../history/configurations.ts'
 import { clock } from '../history/clock.ts'
 import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
 import { eventsOf } from '../history/kinds.ts'
 import { Timeline } from '../history/timeline.ts'
+import { toldBy } from '../history/told-by.ts'
 import type { View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
 import { type Explanation, explanations } from './explain.ts'
@@ -51,10 +53,16 @@ function* turnsOf(view: View): Generator<Turn> {
       const took = taken.get(keyOf(holder))
       if (!spec || !good || !took || took.version.event.at >= good.at) continue
       if (took.attempt?.begun.source === good.source) continue // this boot took it, for a reboot by hand that came to nothing
-      yield { holder, soakMs: inForce(view, spec, begun.at).soakMs ?? 0, good, begun }
+      const soakMs = inForce(view, spec, begun.at).soakMs ?? 0
+      // a server may have been asked for that by an earlier boot, and come to it only now
+      const earlier = toldBy(begun) === FLEETLOCK_HOST ? boots.get(holder)?.between(took.version.event.at, good.at) : []
+      yield { holder, soakMs, good: [...(earlier ?? [])].find((each) => lasted(view, each, soakMs)) ?? good, begun }
     }
   }
 }
+
+const lasted = (view: View, { machine, at }: EventOf<'boot.good'>, ms: number): boolean =>
+  !eventsOf(view, 'machine.off').some((off) => off.machine === machine && at <= off.at && off.at < at + ms)
 
 const ownRelease = (attempt: Explanation['attempt'], holder: MachineId) =>
   attempt?.begun.operation === 'release' && attempt.begun.holder === holder ? attempt.begun : undefined
