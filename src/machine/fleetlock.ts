@@ -10,6 +10,7 @@ import {
   PROTOCOL_HEADER,
 } from '../locksmith/fleetlock/protocol.ts'
 import type { FleetLockConfig } from '../locksmith/fleetlock/server.ts'
+import { type Answering, steadyFirst } from '../locksmith/fleetlock/steady-first.ts'
 import {
   acquireUntilGranted,
   type FleetLockClient,
@@ -143,15 +144,13 @@ function clientOf({ spec, tuning, underway }: MachineContext): FleetLockClient {
 export function* fleetLockService(answer: Platform['answerFleetLock'], config: FleetLockConfig): Program<void> {
   const requests = new Mailbox<Incoming>()
   const writes = new OwnLockWrites()
-  const answering: Answering = (request) => writes.in(answer(request, config), askerOf(request))
+  const answering = steadyFirst((request) => writes.in(answer(request, config), askerOf(request)))
   yield* serve(FLEETLOCK_HOST, requests)
   for (;;) {
     const received = yield* receive(requests)
     if (received.kind === 'message') yield* spawn('answer', answered(received.message, answering))
   }
 }
-
-type Answering = (request: FleetLockRequest) => Program<FleetLockReply>
 
 function* answered(incoming: Incoming, answer: Answering): Program<void> {
   const { path, body, headers } = incoming.body as unknown as FleetLockPost // the only sender is `post`
