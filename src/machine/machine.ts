@@ -137,11 +137,12 @@ class Machine {
     if (this.#context.fleet) yield* this.#context.fleet.shutDown()
   }
 
-  /** A FleetLock request of the boot before may still free the slot. Once this boot is good, its own comes after that, and is waited for. */
+  /** A FleetLock request of the boot before may still free the slot, until one of this boot, which came after it, is answered. */
   *#operatorReboot(): Program<Answer> {
-    const { spec, tuning } = this.#context
-    const isEarly = !this.#good && (yield* now()) < this.#startedAt + inFlightMs(tuning)
-    if (isEarly && strategyOf(spec) === 'fleetlock') return { says: WAITS_FOR_SERVER }
+    const { spec, tuning, underway } = this.#context
+    const isEarly = !underway?.wasAnswered && (yield* now()) < this.#startedAt + inFlightMs(tuning)
+    const mayHaveAsked = [spec, this.#delivered].some((each) => strategyOf(each) === 'fleetlock')
+    if (isEarly && mayHaveAsked) return { says: WAITS_FOR_SERVER }
     return yield* operatorReboot(this.#context, this.#daemons['lock daemon'])
   }
 

@@ -7,6 +7,12 @@ import type { Post } from './strategy.ts'
 
 export class InFlightRequests {
   #doneBy = -Infinity
+  #wasAnswered = false
+
+  /** Whether the server has answered any of them. */
+  get wasAnswered(): boolean {
+    return this.#wasAnswered
+  }
 
   /**
    * The same client, with its requests tracked here.
@@ -21,6 +27,7 @@ export class InFlightRequests {
     this.#doneBy = Math.max(before, (yield* now()) + atMostMs)
     const outcome = yield* posted
     if (outcome.kind === 'ok') this.#doneBy = before // which says nothing of one that was given up
+    this.#wasAnswered ||= outcome.kind === 'ok'
     return outcome
   }
 
