@@ -80,6 +80,7 @@ const requestsOf = memoised((view): readonly Request[] => {
 
 /** The answer that told an operator that this was not done; undefined: some step that it may be of was told no such thing. */
 function refusalOf(view: View, { asked }: Request): EventOf<'operator.answered'> | undefined {
+  if (isOfBrokenClient(asked)) return undefined
   const answers = (stepsByUnit(view).get(asked.unit) ?? [])
     .filter(({ at }) => at <= asked.at + CLOCK_SLACK_MS)
     .map(({ step }) => answersOf(view).get(step))
@@ -89,6 +90,10 @@ function refusalOf(view: View, { asked }: Request): EventOf<'operator.answered'>
     answer !== undefined && isFromApi(answer) && (answer.outcome === 'fail' || answer.detail.includes(NOT_MADE))
   return answers.every(isRefusal) ? answers[0] : undefined
 }
+
+/** It asks for a target state that is none, and writes past the API: what that has answered was said to others. */
+const isOfBrokenClient = ({ change, targetState }: Request['asked']): boolean =>
+  change === 'set' && !TARGET_STATES.some((known) => known === targetState)
 
 const isFromApi = ({ detail }: EventOf<'operator.answered'>): boolean => /^\d{3}\b/.test(detail)
 
