@@ -7,7 +7,7 @@ import { eventsOf } from '../history/kinds.ts'
 import type { View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
 import { areInConflict } from '../rules/units.ts'
-import { hasPlaceFor, isPlain } from './places.ts'
+import { hasPlaceFor, isPlain, isToHavePlace } from './places.ts'
 import { registryDuring, registryOf, versionsDuring } from './registry-history.ts'
 
 /**
@@ -34,7 +34,9 @@ export const leastLoaded: Invariant = {
       if (!known.every(isPlain)) return undefined
       // the units of a machine that was gone were about to go to others, and stay where it is back in time
       const back = [...registry.machines.keys()].filter((id) => known.some(({ machines }) => !machines.has(id)))
-      const lighter = lighterBy(back.reduce((sum, id) => sum + loadOf(id), doubtful))
+      const planned = calledOff(known, registry, unit)
+      if (planned.some((other) => areInConflict(unit, other))) return undefined
+      const lighter = lighterBy(back.reduce((sum, id) => sum + loadOf(id), doubtful + planned.length))
       const better = lighter.find((id) => known.every((each) => hasPlaceFor(each, unit, id)))
       if (better === undefined) return undefined
       const says = `${unit.name} went to ${machine} at ${clock(at)}, though ${better} could take it and had fewer units (${loadOf(better)}, not ${load}).`
@@ -62,6 +64,19 @@ const lagOf = ({ tuning }: View): number => 2 * tuning.callTimeoutMs
 function troubledSince(view: View, from: number, until: number): number {
   const since = disturbedSince(view, from, until)
   return since === from ? since : troubledSince(view, since, from)
+}
+
+/**
+ * The other units that the engine may have been about to place, and did not. Its write is refused where a unit that waited was
+ * destroyed or got another file, and then it drops all that it had for that machine.
+ */
+function calledOff(known: readonly Snapshot[], { jobs }: Snapshot, placed: Unit): readonly Unit[] {
+  const waited = known
+    .flatMap((each) => [...each.jobs.values()].filter(isToHavePlace))
+    .filter(({ name, unit, target }) => name !== placed.name && target === undefined && !unit.requirements.global)
+    .filter(({ name, revision }) => jobs.get(name)?.revision !== revision || jobs.get(name)?.target === undefined)
+  if (waited.every(({ name, revision }) => jobs.get(name)?.revision === revision)) return []
+  return [...new Map(waited.map(({ revision, unit }) => [`${unit.name} ${revision}`, unit])).values()]
 }
 
 /** Those that need no other unit on their machine: these have no choice. */
