@@ -10,7 +10,7 @@ import { EngineMemory } from './memory.ts'
 import { installUpdate } from './pipeline.ts'
 import { withReports } from './prefs.ts'
 import { Reporter } from './reporter.ts'
-import { checkMessage, DEFERRED, FIRST_REPORT } from './reports.ts'
+import { checkMessage, DEFERRED, FIRST_REPORT, introduction, isIntroduction, withoutFirst } from './reports.ts'
 import type { EngineRun } from './run.ts'
 import { resolveInstalled } from './resolve-installed.ts'
 import { StatusBoard } from './status-board.ts'
@@ -42,23 +42,23 @@ const onTrack = ({ channel }: EngineConfig) => (channel === null ? {} : { track:
 /**
  * Each track of the server knows the machine as it was when it left: at an update, perhaps, that has been broken off, overwritten
  * or lost with a disk since. So a machine that comes to a track says that it is at none, and begins with what it is offered there.
- * To one that has not heard of this disk it says first that it has no past: what is known there is about the machine before it.
+ * To one that has not heard of this disk it introduces itself first: what is known there is about the machine before it.
  */
 function* follow({ config, memory }: EngineRun): Program<void> {
   const { channel } = config
-  const { track, reports, knownTo = [] } = memory.prefs
+  const { track, reports, failed, knownTo = [] } = memory.prefs
   if (memory.isNew || channel === null || channel === track) return
   if (track === undefined) {
     yield* memory.change({ track: channel })
     return
   }
-  const others = reports.filter(({ previousVersion }) => previousVersion !== FIRST_REPORT.previousVersion)
-  const hasHeard = others.length === reports.length
+  const others = withoutFirst(reports)
+  const hasHeard = !reports.some(isIntroduction)
   yield* memory.change({
     track: channel,
     knownTo: hasHeard ? [...new Set([...knownTo, track])] : knownTo,
     underWay: null,
-    reports: withReports(knownTo.includes(channel) ? others : [FIRST_REPORT, ...others], [DEFERRED]),
+    reports: withReports(knownTo.includes(channel) ? others : withReports([introduction(failed)], others), [DEFERRED]),
   })
 }
 

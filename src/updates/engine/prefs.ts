@@ -30,7 +30,7 @@ export interface EnginePrefs {
   readonly reports: readonly RequestEvent[]
   /** The track that it followed last. Absent: none yet. */
   readonly track?: string
-  /** The tracks that it has left, and that had heard its first report by then. Absent: none. */
+  /** The tracks that it has left, and that had heard its `introduction` by then. Absent: none. */
   readonly knownTo?: readonly string[]
 }
 

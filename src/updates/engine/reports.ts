@@ -55,6 +55,19 @@ export const failedWith = (errorCode: number, nextVersion?: string): RequestEven
   ...(nextVersion !== undefined && { nextVersion }),
 })
 
+export const withoutFirst = (reports: readonly RequestEvent[]): readonly RequestEvent[] =>
+  reports.filter(({ previousVersion }) => previousVersion !== NEVER_UPDATED)
+
+/**
+ * What makes a track forget from which release the machine before this one fell back. One that has fallen back itself says that
+ * instead: a report may be heard late or twice, and the first report would then undo what the track has learnt of this machine.
+ */
+export const introduction = (failed: readonly string[]): RequestEvent =>
+  failed.length === 0 ? FIRST_REPORT : failedWith(ERROR_CODE.rollback, failed.at(-1))
+
+export const isIntroduction = ({ previousVersion, errorCode }: RequestEvent): boolean =>
+  previousVersion === NEVER_UPDATED || errorCode === ERROR_CODE.rollback
+
 /** The machine is not at the update for now: the wait after a payload that did not come is not over, or it knows of none. */
 export const DEFERRED: RequestEvent = {
   type: EVENT_TYPE.updateComplete,

@@ -10,13 +10,13 @@ import type { RequestEvent } from '../omaha/messages.ts'
 import { putOnTop, readSlotTable } from './boot-order.ts'
 import { readSlot } from './ports.ts'
 import { type EnginePrefs, type InstalledUpdate, withFailed, withReports } from './prefs.ts'
-import { failedWith, installedEvents, updated } from './reports.ts'
+import { failedWith, installedEvents, updated, withoutFirst } from './reports.ts'
 import type { EngineRun } from './run.ts'
 
 /** Updates the engine's file, and queues the reports for the server. If `installed` is still set, it waits for the reboot. */
 export function* resolveInstalled(run: EngineRun): Program<void> {
   const { config, memory } = run
-  const { installed, failed, underWay } = memory.prefs
+  const { installed, failed, underWay, reports } = memory.prefs
   if (installed === null) return
   const { machine, os } = config
   const { version, slot, payload, from } = installed
@@ -33,7 +33,8 @@ export function* resolveInstalled(run: EngineRun): Program<void> {
     // It has used up its tries. Its flags stay as they are, since the loader does not start it anyway. If they were reset here
     // and the write of the engine's file then failed, the slot would look as if it had never been tried.
     yield* record<UpdateFact>({ kind: 'update.rolled-back', machine, version })
-    const fields = { installed: null, failed: withFailed(failed, version) }
+    // This report is its `introduction` from here on.
+    const fields = { installed: null, failed: withFailed(failed, version), reports: withoutFirst(reports) }
     return yield* save(run, [failedWith(ERROR_CODE.rollback, version)], fields)
   }
   const next = nextBoot(table)
@@ -61,5 +62,5 @@ function* awaitReboot(run: EngineRun, { slot, version, boot }: InstalledUpdate):
 }
 
 function* save({ memory }: EngineRun, events: readonly RequestEvent[], fields: Partial<EnginePrefs>): Program<void> {
-  yield* memory.change({ ...fields, reports: withReports(memory.prefs.reports, events) })
+  yield* memory.change({ ...fields, reports: withReports(fields.reports ?? memory.prefs.reports, events) })
 }
