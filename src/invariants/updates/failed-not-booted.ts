@@ -1,7 +1,7 @@
 import type { EventOf, MachineId } from '../../history/event.ts'
 import { clock } from '../history/clock.ts'
 import { hasSlots } from '../history/kinds.ts'
-import { traceOf } from '../history/traces.ts'
+import { type MachineEvent, traceOf } from '../history/traces.ts'
 import type { View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
 
@@ -45,10 +45,22 @@ function failuresOn(view: View, machine: MachineId): readonly Failure[] {
     } else if (ENDS.has(event.kind) || (event.kind === 'machine.on' && event.disk === 'new')) {
       if (open) failures.push({ ...open, next: event.kind === 'boot.slot' ? event : undefined })
       ;[open, written] = [undefined, undefined]
+    } else if (open && mayBeUnknown(open.failed, event)) {
+      failures.push({ ...open, next: undefined })
+      open = undefined
     } else if (event.kind === 'update.checked') written = undefined // its engine was started again meanwhile
   }
   return open ? [...failures, { ...open, next: undefined }] : failures
 }
+
+/**
+ * The next engine of this boot may not learn of the failure: the disk drops the write that notes it, or that is still on its way. It
+ * finishes the update then, and may be ended before it says so.
+ */
+const mayBeUnknown = (failed: Failure['failed'], event: MachineEvent): boolean =>
+  event.source === failed.source &&
+  (event.kind === 'machine.configured' ||
+    (event.kind === 'answer.lost' && !event.applied && event.call === 'write of the file engine'))
 
 /** After these an earlier failure says nothing of what boots. */
 const ENDS: ReadonlySet<string> = new Set(['boot.slot', 'slot.writing', 'update.installed'])
