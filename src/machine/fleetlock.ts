@@ -10,7 +10,7 @@ import {
   PROTOCOL_HEADER,
 } from '../locksmith/fleetlock/protocol.ts'
 import type { FleetLockConfig } from '../locksmith/fleetlock/server.ts'
-import { type Answering, steadyFirst } from '../locksmith/fleetlock/steady-first.ts'
+import { type Answering, inItsOrder } from '../locksmith/fleetlock/steady-first.ts'
 import {
   acquireUntilGranted,
   type FleetLockClient,
@@ -144,7 +144,7 @@ function clientOf({ spec, tuning, underway }: MachineContext): FleetLockClient {
 export function* fleetLockService(answer: Platform['answerFleetLock'], config: FleetLockConfig): Program<void> {
   const requests = new Mailbox<Incoming>()
   const writes = new OwnLockWrites()
-  const answering = steadyFirst((request) => writes.in(answer(request, config), askerOf(request)))
+  const answering = inItsOrder(answer, (request) => writes.in(answer(request, config), askerOf(request)))
   yield* serve(FLEETLOCK_HOST, requests)
   for (;;) {
     const received = yield* receive(requests)

@@ -78,7 +78,12 @@ export class Kernel {
   start<T>(name: string, host: Host, program: Program<T>, onEnd?: (ending: Ending<T>) => void): Task<T> {
     const task = new Task<T>(name, host, undefined, program)
     if (onEnd) task.onEnd.push(() => onEnd(task.ending as Ending<T>))
-    this.wake(task, 0, undefined)
+    try {
+      this.wake(task, 0, undefined)
+    } catch (error) {
+      this.drop(task) // a port has thrown: nobody gets hold of the task, and what it spawned would stay for ever
+      throw error
+    }
     return task
   }
 

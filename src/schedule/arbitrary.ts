@@ -103,12 +103,14 @@ function schedulesOf(options: ScheduleOptions): fc.Arbitrary<Schedule> {
 }
 
 /**
- * A FleetLock server that stands still for longer than its clients wait frees a slot that was taken by hand meanwhile, on any platform.
- * So beside a reboot by hand it stands still for one call.
+ * A FleetLock server that stands still for longer than its clients wait frees a slot that was taken from the store meanwhile, on any
+ * platform. So beside a reboot by hand, or a machine that turns to the server and may turn back, it stands still for one call.
  */
 function withShortHangs(schedule: Schedule): Schedule {
   const { steps, tuning } = schedule
-  if (!steps.some((step) => step.do === 'operator-reboot')) return schedule
+  const usesBoth = (step: Step): boolean =>
+    step.do === 'operator-reboot' || (step.do === 'configure' && step.strategy === 'fleetlock')
+  if (!steps.some(usesBoth)) return schedule
   const short = (step: Step): Step =>
     step.do === 'impair-fleetlock' && step.how === 'hung'
       ? { ...step, forMs: Math.min(step.forMs, tuning.callTimeoutMs) }

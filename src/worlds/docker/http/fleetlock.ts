@@ -11,6 +11,7 @@ import {
 } from '../../../locksmith/fleetlock/protocol.ts'
 import { metrics, METRICS_TYPE } from '../../../locksmith/fleetlock/metrics.ts'
 import { answer, type FleetLockConfig } from '../../../locksmith/fleetlock/server.ts'
+import { inItsOrder } from '../../../locksmith/fleetlock/steady-first.ts'
 import type { Program } from '../../../runtime/operation.ts'
 import { type HttpOptions, type HttpReply, type HttpRequest, ProgramServer } from './program-server.ts'
 
@@ -22,7 +23,8 @@ export interface FleetLockHttpOptions extends HttpOptions {
 
 /** Resolves when it listens; rejects with Node's error when it cannot. */
 export function openFleetLock(options: FleetLockHttpOptions): Promise<ProgramServer> {
-  const { config, answer: answering = answer } = options
+  const { config, answer: subject = answer } = options
+  const answering = inItsOrder(subject, (asked) => subject(asked, config))
   const requests = { 'pre-reboot': 0, 'steady-state': 0 }
   return ProgramServer.open(options, {
     name: 'fleetlock',
@@ -38,7 +40,7 @@ export function openFleetLock(options: FleetLockHttpOptions): Promise<ProgramSer
       if (operation !== undefined) requests[operation]++
       const header = headers[PROTOCOL_HEADER]
       const asked = { method, path, header: typeof header === 'string' ? header : undefined, body }
-      return replyOf(yield* answering(asked, config))
+      return replyOf(yield* answering(asked))
     },
     failed: replyOf(refusal('failed_lock', 'internal error')),
   })

@@ -1,6 +1,7 @@
 // The first process of the FleetLock server's container: the server on real HTTP, in front of the run's etcd.
 
 import { askerOf } from '../../../locksmith/fleetlock/protocol.ts'
+import { inItsOrder } from '../../../locksmith/fleetlock/steady-first.ts'
 import { OwnLockWrites } from '../../../machine/own-lock-writes.ts'
 import { crash } from '../../../machine/supervisor.ts'
 import { FLEETLOCK_HOST } from '../../../machine/topology.ts'
@@ -38,7 +39,7 @@ export async function main(): Promise<void> {
     kernel,
     store: store.port,
     config,
-    answer: (request, groups) => writes.in(answerFleetLock(request, groups), askerOf(request)),
+    answer: inItsOrder(answerFleetLock, (request) => writes.in(answerFleetLock(request, config), askerOf(request))),
     listen: { host: '0.0.0.0', port: FLEETLOCK_LISTEN_PORT },
     seed,
     record: (fact) => record(fact as Fact), // the server records facts only: see history/event.ts
