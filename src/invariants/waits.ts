@@ -166,13 +166,18 @@ const storeIn = memoised((view) => {
 /** So many members are gone that the store never has a majority again. */
 const isStoreLost = (view: View): boolean => storeIn(view).isLost
 
-/** The member of a machine that was built anew is none until a majority of the others takes it in. */
+/**
+ * A member that has lost its disk, alone or with its machine, is none until a majority of the others takes it in. Nothing else keeps
+ * it down on a machine that runs, once all faults are mended.
+ */
 function hasYetToJoin(view: View, member: MachineId): boolean {
-  const anew = eventsOf(view, 'machine.on').findLast(({ machine, disk }) => machine === member && disk === 'new')
-  if (anew === undefined) return false
-  return !eventsOf(view, 'store.member').some(
-    ({ machine, health, at }) => machine === member && health === 'up' && at >= anew.at,
+  const said = eventsOf(view, 'store.member').findLast(({ machine }) => machine === member)
+  if (said?.health !== 'down' || said.at > (view.phases.get('settle')?.at ?? -Infinity)) return false
+  // a release that does not start says nothing after its slot, and starts no member either
+  const last = eventsAmong(view, 'machine.off', 'boot.started', 'boot.slot', 'machine.configured').findLast(
+    ({ machine }) => machine === member,
   )
+  return last?.kind === 'boot.started' || last?.kind === 'machine.configured'
 }
 
 /** A boot is good once the machine's member serves, and its fleet has joined. Neither can be where most members are gone for good. */
