@@ -49,6 +49,9 @@ function* waitsIn(view: View): Generator<{ readonly busy: Busy; readonly until: 
   const waiting = new Map<MachineId, Busy>()
   /** Until then a server may be at a request that was held up, and whose sender has other plans. */
   let staleUntil = -Infinity
+  /** The same of each machine that went off: its requests outlive it. */
+  const outlivedUntil = new Map<MachineId, number>()
+  const staleMs = 4 * view.tuning.callTimeoutMs
   for (const event of eventsAmong(view, 'lock.busy', 'store.leader', ...LOCK_NEWS, ...MACHINE_NEWS, ...STEPS)) {
     if (onlyLooks(view, event)) continue
     const ended = endedBy(event, waiting)
@@ -57,9 +60,11 @@ function* waitsIn(view: View): Generator<{ readonly busy: Busy; readonly until: 
       if (busy) yield { busy, until: event.at }
       waiting.delete(machine)
     }
-    if (HOLDS_UP.has(event.kind)) staleUntil = event.at + 4 * view.tuning.callTimeoutMs
+    if (HOLDS_UP.has(event.kind)) staleUntil = event.at + staleMs
+    if (event.kind === 'machine.off') outlivedUntil.set(event.machine, event.at + staleMs)
     if (event.kind !== 'lock.busy') continue
-    const isOfDaemon = event.source.startsWith(`${event.by}.`) || (isOfServer(event) && event.at > staleUntil)
+    const isFresh = event.at > Math.max(staleUntil, outlivedUntil.get(event.by) ?? -Infinity)
+    const isOfDaemon = event.source.startsWith(`${event.by}.`) || (isOfServer(event) && isFresh)
     // who comes after others does not ask while those come first
     if (isOfDaemon && machineOf(view.topology, event.by)?.after === undefined) waiting.set(event.by, event)
   }
