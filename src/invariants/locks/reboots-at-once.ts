@@ -75,7 +75,7 @@ function* needsOf(view: View, withinMs: number): Generator<Chance> {
     )
       continue
     if (!isFree(view, spec.id, group, from, Math.min(until, begunAt))) continue
-    if (begunAt > until && (mayBackOff(view, now, need, from) || soaksAnew(view, now, from, until))) continue
+    if (begunAt > until && mayBackOff(view, now, need, from)) continue
     // its reboot is the first thing that disturbs the cluster
     if (begunAt <= until || isCalm(view, from, until)) yield { need, from, begunAt }
   }
@@ -111,14 +111,6 @@ function maySoak(view: View, { id, group, soakMs }: MachineSpec, at: number): bo
     semaphoresDuring(view, group, booted, at).some((each) => each === undefined || each.holders.includes(id))
   )
 }
-
-/** An operator's reboot stops the daemon. If it is refused, the next daemon finds the slot of the last, and cannot know what that is for. */
-const soaksAnew = (view: View, spec: MachineSpec, from: number, until: number): boolean =>
-  maySoak(view, spec, until) &&
-  eventsOf(view, 'operator.answered').some(
-    ({ step, outcome, at }) =>
-      view.expected.reboots.get(step) === spec.id && outcome === 'fail' && from <= at && at <= until,
-  )
 
 /** What ends a need: the reboot itself, or the machine's end. */
 const endsOf = memoised((view) => {
