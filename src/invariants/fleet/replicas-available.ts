@@ -7,7 +7,8 @@ import { eventsOf } from '../history/kinds.ts'
 import { clock } from '../history/clock.ts'
 import { needsLock, underWay } from '../locks/overlap.ts'
 import { memoised } from '../history/memo.ts'
-import { fleetIdOf, registryAsOf, registryDuring, registryOf } from './registry-history.ts'
+import { hasItsMetadata } from '../rules/units.ts'
+import { fleetIdOf, registryAsOf, registryDuring, registryOf, unitOf } from './registry-history.ts'
 import { type Serving, servingOf } from './serving.ts'
 import { Spans } from '../history/spans.ts'
 import { countWhere, Timeline } from '../history/timeline.ts'
@@ -136,11 +137,19 @@ function outagesOf(view: View): readonly Outage[] {
     return here.flatMap(({ unit, hash, until: from }) => {
       const info = nameInfo(unit)
       if (info?.kind !== 'instance' || info.template === undefined || from === Infinity) return []
+      if (hadToLeave(view, unit, hash, reboot)) return []
       const again = byUnit.get(unit)?.firstAfter(from) // perhaps for a while already
       const until = Math.min(again?.from ?? Infinity, unwantedFrom(view, unit, hash, from))
       return [{ unit, template: info.template, reboot, from, until }]
     })
   })
+}
+
+/** Whether the machine had lost the metadata that the unit requires: it was to stop there anyway, and a sibling may have come. */
+function hadToLeave(view: View, unit: string, hash: string, { machine, started }: Reboot): boolean {
+  const file = unitOf(view, unit, hash)
+  const there = registryAsOf(view, started.at)?.machines.get(fleetIdOf(view, machine) ?? machine)
+  return file !== undefined && there !== undefined && !hasItsMetadata(file.requirements, there.metadata)
 }
 
 /** When nobody wanted the unit to run any more, after its end, or not from that file: another one is its owner's doing. */
