@@ -51,18 +51,22 @@ function failedAfterOthers(view: View, { track, at }: EventOf<'rollout.stopped'>
   return failed.length > 0 && failed.every((instance) => othersTried(others.values(), instance))
 }
 
-/** When the server stopped the group, and its policy until then; undefined: the history does not show it. */
+/**
+ * When the server stopped the group, and its policy until then; undefined: the history does not show it. An operator may pause it
+ * too: a stop that was stored together with the record of a machine is sure to be a server's.
+ */
 function stopOf(view: View, { track, at }: EventOf<'rollout.stopped'>) {
   const versions = cataloguesOf(view)
   const policyOf = (index: number) => {
     const catalogue = versions[index]?.catalogue
     return catalogue && groupOf(catalogue, track)?.policy
   }
-  for (let index = versions.length - 1; index > 0; index--) {
+  const stops = versions.flatMap(({ event, revision }, index) => {
     // the server says it once the store has it; the store's own word may come a moment later
-    if ((versions[index]?.event?.at ?? 0) > at + view.tuning.callTimeoutMs) continue
-    if (policyOf(index)?.updatesEnabled === false && policyOf(index - 1)?.updatesEnabled === true)
-      return { policy: policyOf(index - 1), revision: versions[index]?.revision }
-  }
-  return undefined
+    if ((event?.at ?? 0) > at + view.tuning.callTimeoutMs) return []
+    const policy = policyOf(index - 1)
+    return policy?.updatesEnabled === true && policyOf(index)?.updatesEnabled === false ? [{ policy, revision }] : []
+  })
+  const byServer = new Set(instancesOf(view).map(({ revision }) => revision))
+  return stops.findLast(({ revision }) => byServer.has(revision)) ?? stops.at(-1)
 }
