@@ -34,16 +34,27 @@ export const grantHeard: Invariant = {
     }),
 }
 
-/** What each machine heard first after it was granted an update. */
+const TELLING = ['rollout.granted', 'update.checked', 'update.installed', 'slot.writing', 'boot.slot'] as const
+
+/**
+ * What each machine heard first after it was granted an update. Not where it has installed that release, as from another track: an
+ * engine that starts says so, and a check of the one before it may still be on its way.
+ */
 function* answersTo(view: View): Generator<Answer> {
   const open = new Map<MachineId, EventOf<'rollout.granted'>>()
-  for (const event of eventsAmong(view, 'rollout.granted', 'update.checked', 'update.installed')) {
+  const waiting = new Map<MachineId, string>()
+  for (const event of eventsAmong(view, ...TELLING)) {
     if (event.kind === 'rollout.granted') {
-      open.set(event.machine, event)
+      if (waiting.get(event.machine) !== event.version) open.set(event.machine, event)
+      else open.delete(event.machine)
+      continue
+    }
+    if (event.kind === 'slot.writing' || event.kind === 'boot.slot') {
+      waiting.delete(event.machine)
       continue
     }
     if (event.kind === 'update.installed') {
-      // it has the release from another track, and an engine that starts says so
+      waiting.set(event.machine, event.version)
       if (open.get(event.machine)?.version === event.version) open.delete(event.machine)
       continue
     }
