@@ -46,24 +46,32 @@ type Fallback = EventOf<'update.rolled-back'>
 
 /**
  * Grants of the release that their machine fell back from last, but for the first of each track: that may have been on its way, or the
- * track has not heard of it. A new machine in its place has fallen back from none.
+ * track has not heard of it. A track remembers one fallback, so that holds anew once the machine has told of an earlier one again, as it
+ * does when it is offered that. A new machine in its place has fallen back from none.
  */
 const grantsInVain = memoised((view): ReadonlyMap<Event, Fallback> => {
   const granted = new Map<Event, InstanceVersion>(
     instancesOf(view).flatMap((one) => (isGrant(one) ? [[one.event, one]] : [])),
   )
-  const last = new Map<MachineId, Fallback>()
-  const grantedSince = new Set<string>()
+  const fallbacks = new Map<MachineId, readonly Fallback[]>()
+  /** The tracks that have granted its last one since. */
+  const grantedBy = new Map<MachineId, readonly string[]>()
   const inVain = new Map<Event, Fallback>()
-  for (const event of eventsAmong(view, 'update.rolled-back', 'machine.on', 'store.put')) {
-    if (event.kind === 'update.rolled-back') last.set(event.machine, event)
-    if (event.kind === 'machine.on' && event.disk === 'new') last.delete(event.machine)
+  for (const event of eventsAmong(view, 'update.rolled-back', 'update.checked', 'machine.on', 'store.put')) {
+    if (event.kind === 'update.rolled-back') {
+      const others = (fallbacks.get(event.machine) ?? []).filter(({ version }) => version !== event.version)
+      fallbacks.set(event.machine, [...others, event])
+      grantedBy.delete(event.machine)
+    } else if (event.kind === 'update.checked') {
+      const earlier = fallbacks.get(event.machine)?.slice(0, -1)
+      if (earlier?.some(({ version }) => version === event.version)) grantedBy.delete(event.machine)
+    } else if (event.kind === 'machine.on' && event.disk === 'new') fallbacks.delete(event.machine)
     const instance = granted.get(event)?.instance
-    const fallback = instance && last.get(instance.machine)
+    const fallback = instance && fallbacks.get(instance.machine)?.at(-1)
     if (!fallback || fallback.version !== instance.lastUpdateVersion) continue
-    const key = `${fallback.id} ${instance.track}`
-    if (grantedSince.has(key)) inVain.set(event, fallback)
-    grantedSince.add(key)
+    const tracks = grantedBy.get(instance.machine) ?? []
+    if (tracks.includes(instance.track)) inVain.set(event, fallback)
+    else grantedBy.set(instance.machine, [...tracks, instance.track])
   }
   return inVain
 })
