@@ -31,7 +31,6 @@ export function expectedOf({ topology, steps, expect }: Schedule): Expected {
     ),
     releases: byNumber(steps, askedOfReleases),
     locks: byNumber(steps, (step) => askedOfLock(step, topology)),
-    reboots: byNumber(steps, (step) => (step.do === 'operator-reboot' ? step.machine : undefined)),
     hungServers: byNumber(steps, hungServer),
     slowWatches: byNumber(steps, (step) => (step.do === 'slow-watches' ? step.machine : undefined)),
     lingersMs: byNumber(steps, (step) => (step.do === 'lose-answer' ? (step.lateMs ?? step.heldMs) : undefined)),

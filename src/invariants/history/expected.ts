@@ -86,8 +86,6 @@ export interface Expected {
   readonly releases: ReadonlyMap<number, AskedOfReleases>
   /** What operators ask of reboot locks, by the step's number. */
   readonly locks: ReadonlyMap<number, AskedOfLock>
-  /** The machine on which an operator runs `locksmithctl reboot`, by the step's number. */
-  readonly reboots: ReadonlyMap<number, MachineId>
   /** The server that a step makes stand still, by the step's number. Of machines the world tells that. */
   readonly hungServers: ReadonlyMap<number, MachineId>
   /** The machine whose watches a step slows, by the step's number. */
@@ -110,7 +108,6 @@ export const NOTHING_EXPECTED: Expected = {
   lists: new Map(),
   releases: new Map(),
   locks: new Map(),
-  reboots: new Map(),
   hungServers: new Map(),
   slowWatches: new Map(),
   lingersMs: new Map(),
