@@ -4,13 +4,14 @@ import { bootedWell } from './history/booted-well.ts'
 import { registryDuring, sharesId } from './fleet/registry-history.ts'
 import { held, type Invariant, undecided, violated } from './invariant.ts'
 import { placeOf } from './fleet/by-subject.ts'
+import { goneIn } from './history/gone.ts'
 import { eventsOf, hasSlots } from './history/kinds.ts'
 import { hasQuorum } from './history/quorum.ts'
 import { clock } from './history/clock.ts'
 import { type Settling, settlingOf, toleratedMs, UNSETTLED } from './history/settling.ts'
 import { traceOf } from './history/traces.ts'
 import type { View } from './history/view.ts'
-import { goneIn, needsLostStore, stillOpen, waitOf, waitsOf } from './waits.ts'
+import { needsLostStore, stillOpen, waitOf, waitsOf } from './waits.ts'
 
 /**
  * Judged at the end of settling. Where machines have slots, one that gets a release which does not boot must fall back: it is

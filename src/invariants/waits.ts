@@ -7,6 +7,7 @@ import { type MachineSpec, majorityOf, membersOf, strategyOf } from '../machine/
 import { localTime, startOf } from '../machine/window.ts'
 import { bootedWell } from './history/booted-well.ts'
 import { inForce } from './history/configurations.ts'
+import { goneIn } from './history/gone.ts'
 import { eventsAmong, eventsOf } from './history/kinds.ts'
 import { memoised } from './history/memo.ts'
 import { clock } from './history/clock.ts'
@@ -146,16 +147,6 @@ export function pendingReboot(view: View, machine: MachineId): RebootNeed | unde
 
 export const needWords = (need: RebootNeed): string =>
   need.kind === 'reboot.asked' ? 'was asked to reboot' : `had installed ${need.version}`
-
-/** Off, and not about to come back: they stand by, the schedule took them for good, or there is nothing that they could boot. */
-export const goneIn = memoised((view): ReadonlySet<MachineId> => {
-  const gone = new Set<MachineId>(view.topology.machines.flatMap(({ id, spare }) => (spare === true ? [id] : [])))
-  for (const event of eventsAmong(view, 'machine.off', 'machine.on', 'boot.started')) {
-    if (event.kind === 'machine.off' && event.why !== 'reboot' && event.why !== 'reset') gone.add(event.machine)
-    else gone.delete(event.machine)
-  }
-  return gone
-})
 
 const storeIn = memoised((view) => {
   const members = membersOf(view.topology)

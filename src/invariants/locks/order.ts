@@ -4,8 +4,10 @@ import type { MachineId } from '../../history/event.ts'
 import { machineOf, type MachineSpec } from '../../machine/topology.ts'
 import { bootsOf } from '../history/boots.ts'
 import { inForce } from '../history/configurations.ts'
+import { goneIn } from '../history/gone.ts'
 import { traceOf } from '../history/traces.ts'
 import type { View } from '../history/view.ts'
+import { instancesOf } from '../updates/instances.ts'
 import { cataloguesOf, groupAsked, newer } from '../updates/releases.ts'
 
 /** The release that was installed on the machine at that time and waited for its reboot; undefined: none. */
@@ -45,11 +47,14 @@ export const stillBehind = (view: View, { after = [] }: MachineSpec, version: st
 
 /** Since when others can know that it runs the release: they hear that from the update server. */
 function knownSince(view: View, machine: MachineId, version: string): number {
-  return isHeard(view, machine) ? (runsSince(view, machine, version) ?? Infinity) : Infinity
+  return isHeard(view, machine, version) ? (runsSince(view, machine, version) ?? Infinity) : Infinity
 }
 
-/** Whether the server learns what it runs in the end. It may not ask any more, or on a track of which the server keeps nothing. */
-function isHeard(view: View, machine: MachineId): boolean {
+/** Whether the server learns what it runs in the end. It may be gone, not ask any more, or on a track of which the server keeps nothing. */
+function isHeard(view: View, machine: MachineId, version: string): boolean {
+  if (goneIn(view).has(machine)) {
+    return instancesOf(view).some(({ instance }) => instance?.machine === machine && !newer(version, instance.version))
+  }
   const spec = machineOf(view.topology, machine)
   const track = spec && inForce(view, spec).channel
   const catalogue = cataloguesOf(view).at(-1)?.catalogue
