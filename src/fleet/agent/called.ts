@@ -6,8 +6,9 @@ import type { MachineId } from '../../history/event.ts'
 import type { Program } from '../../runtime/operation.ts'
 import type { FleetParts } from '../daemon.ts'
 import type { Desired } from '../placement/desired.ts'
+import { startedBy, tiesOf } from '../placement/ties.ts'
 import type { Snapshot } from '../snapshot.ts'
-import type { UnitName } from '../unit.ts'
+import type { Unit, UnitName } from '../unit.ts'
 import { askForClaim } from './claiming.ts'
 import type { Current } from './current.ts'
 import { isLoaded } from './files.ts'
@@ -23,6 +24,21 @@ export function withUnknown(wanted: Desired, { jobs }: Snapshot, machine: Machin
     if (job?.unit && job.target === machine) units.set(name, { unit: job.unit, targetState: 'loaded', job })
   }
   return { ...wanted, units }
+}
+
+/**
+ * Units that are neither to run nor on call, and that start each other in a circle. To stop them would not do: one that has to be
+ * killed has failed, and its `OnFailure=` has it started again, for ever.
+ */
+export function idleCircles({ units }: Desired, called: ReadonlySet<UnitName>): ReadonlySet<UnitName> {
+  const here = (name: UnitName): Unit | undefined => units.get(name)?.unit
+  const circling = new Set<UnitName>()
+  for (const [name, { unit, targetState }] of units) {
+    if (targetState !== 'loaded' || called.has(name)) continue
+    const reached = [name, ...startedBy(unit, here)].flatMap((other) => here(other) ?? [])
+    if (reached.some((other) => tiesOf(other).starts.includes(name))) circling.add(name)
+  }
+  return circling
 }
 
 /** What is wanted, with the units that were started by systemd alone as ones that are to run. */

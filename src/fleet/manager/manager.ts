@@ -56,6 +56,11 @@ export interface UnitManager {
   readonly start: (name: UnitName) => Program<Outcome<void>>
   readonly stop: (name: UnitName) => Program<Outcome<void>>
   /**
+   * From now on no failure and no timer starts these units, in place of those of the last call. What runs of them runs on.
+   * Absent: that cannot be had.
+   */
+  readonly holdBack?: (units: ReadonlySet<UnitName>) => void
+  /**
    * Sets the deadline of these units, in milliseconds since the run began: at that time their processes are killed, and they
    * are not started again. The manager does this, not the agent, which may have crashed by then. Units that an earlier call
    * named and this one does not keep their deadline as it is now: it moves no more.

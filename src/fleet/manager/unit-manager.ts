@@ -3,7 +3,7 @@
 //
 // Source: systemctl(1), org.freedesktop.systemd1(5). Two things are not as in systemd, for fleet's sake. A unit's file and
 // what is known of it stay until the unit has really stopped (coreos/fleet #1000, #1216: the file was gone first, and the
-// unit could not be stopped properly any more); and units can have a deadline (`allow`).
+// unit could not be stopped properly any more); and units can have a deadline (`allow`), or be held back (`holdBack`).
 
 import { Mailbox } from '../../runtime/mailbox.ts'
 import type { ServiceFact } from '../../history/event.ts'
@@ -44,6 +44,7 @@ class Manager implements RunningManager {
     (name) => this.#trigger(name),
   )
   #shown: readonly ManagedUnit[] | undefined
+  #heldBack: ReadonlySet<UnitName> = new Set()
   #booted = 0
 
   constructor(config: ManagerConfig) {
@@ -125,6 +126,10 @@ class Manager implements RunningManager {
     return DONE
   }
 
+  holdBack(units: ReadonlySet<UnitName>): void {
+    this.#heldBack = units
+  }
+
   *allow(units: ReadonlySet<UnitName>, until: Until): Program<void> {
     for (const name of this.#deadlines.set(units, until, (each) => this.#units.has(each))) {
       const unit = this.#units.get(name)
@@ -192,6 +197,7 @@ class Manager implements RunningManager {
    * in for each other would use up their start limits behind a closed fence.
    */
   *#trigger(name: UnitName): Program<void> {
+    if (this.#heldBack.has(name)) return
     if ((yield* now()) < this.#deadlines.until(name)) yield* this.#jobs.start(name)
   }
 }
