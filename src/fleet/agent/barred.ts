@@ -1,6 +1,7 @@
 // Units that systemd must not start. The agent gets ready for whatever may be started because of the units that are to run (called.ts,
 // may-start.ts). But systemd goes by the files alone: also by those of a unit whose record cannot be read, or that was running before
-// this agent knew anything. So the fence stays closed for a unit that another file names, until it may run.
+// this agent knew anything. So the fence stays closed for a unit that another file names, or whose start is
+// ordered, until it may run.
 
 import type { FleetParts } from '../daemon.ts'
 import type { UnitManager } from '../manager/manager.ts'
@@ -16,10 +17,9 @@ export function barredUnits(manager: UnitManager, memory: AgentMemory): Readonly
   const units = manager.units()
   const named = new Set(units.flatMap((here) => tiesOf(unitHere(memory, here)).starts))
   const isStarting = (name: UnitName): boolean => manager.isStarting?.(name) === true
-  // the file that named it may go before the start has begun
-  for (const name of memory.toldBarred.split(' ')) if (isStarting(name)) named.add(name)
   const barred = units.filter((here) => {
-    if (!named.has(here.name) || !isAtRest(here)) return false
+    // a start that waits for another unit may outlast the claim, and the file that asked for it
+    if (!isAtRest(here) || !(named.has(here.name) || isStarting(here.name))) return false
     const unit = unitHere(memory, here)
     if (!unit.requirements.global && memory.claims.get(unit.name)?.hash !== unit.hash) return true
     return obstacleTo(unit, { units, isStarting }, memory) !== undefined
