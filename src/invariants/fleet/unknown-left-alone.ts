@@ -5,7 +5,7 @@ import { goesDown } from './going-down.ts'
 import { heardBy } from '../history/clock-slack.ts'
 import { held, type Invariant, violated } from '../invariant.ts'
 import { clock } from '../history/clock.ts'
-import { heardSince, registryOf, versionsDuring, versionsSince } from './registry-history.ts'
+import { heardSince, registryDuring, registryOf, versionsSince } from './registry-history.ts'
 import { isSystemdsOwn, type Stop, stopsIn } from './stops.ts'
 import { memoised } from '../history/memo.ts'
 import type { View } from '../history/view.ts'
@@ -67,10 +67,11 @@ function unreadableIn(view: View): ReadonlySet<string> {
 const saysStop = (stop: Stop, snapshot: Snapshot): boolean => !isUnknown(stop, snapshot) && !isToRun(stop, snapshot)
 
 /** A machine that is behind gets its claim, and hears only then of what was written before. */
-const mayHaveHeardLate = (view: View, stop: Stop): boolean =>
-  versionsDuring(view, heardSince(view, stop.at), stop.at).some(
-    ({ snapshot }) => isLaunchedThere(stop, snapshot) && saysStop(stop, snapshot),
-  )
+function mayHaveHeardLate(view: View, stop: Stop): boolean {
+  const heard = registryDuring(view, heardSince(view, stop.at), stop.at)
+  const launched = heard.findIndex((snapshot) => isLaunchedThere(stop, snapshot))
+  return launched >= 0 && heard.slice(launched).some((snapshot) => saysStop(stop, snapshot))
+}
 
 /** Else the time before the start of this file would excuse every stop. */
 function isLaunchedThere({ unit, machine, hash }: Stop, { jobs }: Snapshot): boolean {
