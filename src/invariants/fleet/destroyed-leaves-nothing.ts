@@ -4,7 +4,7 @@ import type { EventOf } from '../../history/event.ts'
 import { eventsOf } from '../history/kinds.ts'
 import { clock } from '../history/clock.ts'
 import { held, type Invariant, undecided, violated } from '../invariant.ts'
-import { judgeAtEnd } from './fleet-at-end.ts'
+import { goneAtEnd, judgeAtEnd } from './fleet-at-end.ts'
 import { toleratedMs } from '../history/settling.ts'
 import type { View, Write } from '../history/view.ts'
 
@@ -20,15 +20,27 @@ export const destroyedLeavesNothing: Invariant = {
   judge: (view) =>
     judgeAtEnd(view, ({ settle, judged }) => {
       const { destroyed, left } = remainsOf(view)
-      const [oldest] = left.toSorted((a, b) => a.since.at - b.since.at)
+      const [oldest] = left
+        .filter(({ event }) => !isClaim(event) || canBeFreed(view, event))
+        .toSorted((a, b) => a.since.at - b.since.at)
       if (oldest === undefined) return held(destroyed)
       const { event, unit, since } = oldest
       const says = `${unit} is gone since ${clock(since.at)}, and ${event.key} is still there`
       // At rest nobody has anything left to do, but for the engine, which waits before it frees what a lost machine held.
-      const isFinal = eventsOf(view, 'quiet').length > 0 && !event.key.endsWith('/job-state')
+      const isFinal = eventsOf(view, 'quiet').length > 0 && !isClaim(event)
       if (!isFinal && judged.at - Math.max(since.at, settle.at) < toleratedMs(view)) return undecided(says)
       return violated({ says: `${says}.`, at: judged.at, events: [...new Set([event.id, since.id])] })
     }),
+}
+
+const isClaim = ({ key }: Write): boolean => key.endsWith('/job-state')
+
+/** Only its holder or an engine deletes a claim: one of them must have power at the end. */
+function canBeFreed(view: View, { value: holder }: EventOf<'store.put'>): boolean {
+  const gone = goneAtEnd(view)
+  return view.topology.machines.some(
+    ({ id, fleet }) => fleet !== undefined && !gone.has(id) && (fleet.engine !== false || (fleet.id ?? id) === holder),
+  )
 }
 
 interface Left {

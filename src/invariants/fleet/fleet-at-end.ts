@@ -3,8 +3,9 @@
 import { PREFIX } from '../../fleet/registry/keys.ts'
 import { JudgedRegistry } from '../rules/registry.ts'
 import { FleetState } from './fleet-state.ts'
-import type { Event } from '../../history/event.ts'
+import type { Event, MachineId } from '../../history/event.ts'
 import { hasFleet } from '../../machine/topology.ts'
+import { eventsAmong } from '../history/kinds.ts'
 import { memoised } from '../history/memo.ts'
 import { hasQuorum } from '../history/quorum.ts'
 import { type Settling, settlingOf, UNSETTLED } from '../history/settling.ts'
@@ -38,4 +39,18 @@ export function eventSince(
     if (state.see(event)) since = isSo(state, event) ? (since ?? event) : undefined
   }
   return since
+}
+
+/** The machines that are off at the end, and since when. */
+export type Gone = ReadonlyMap<MachineId, number>
+
+export function goneAtEnd(view: View): Gone {
+  const gone = new Map(
+    view.topology.machines.flatMap(({ id, spare }) => (spare === true ? [[id, 0] as [MachineId, number]] : [])),
+  )
+  for (const event of eventsAmong(view, 'machine.off', 'machine.on')) {
+    if (event.kind === 'machine.off') gone.set(event.machine, event.at)
+    else gone.delete(event.machine)
+  }
+  return gone
 }

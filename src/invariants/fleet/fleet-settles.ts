@@ -1,9 +1,8 @@
 import { nameInfo } from '../../fleet/unit-file/names.ts'
 import type { Event, MachineId } from '../../history/event.ts'
-import { eventSince, fleetAtEnd, judgeAtEnd } from './fleet-at-end.ts'
+import { eventSince, fleetAtEnd, type Gone, goneAtEnd, judgeAtEnd } from './fleet-at-end.ts'
 import { FleetState } from './fleet-state.ts'
 import { held, type Invariant, undecided, violated } from '../invariant.ts'
-import { eventsAmong } from '../history/kinds.ts'
 import { clock } from '../history/clock.ts'
 import { plainlyWrong } from './plainly-wrong.ts'
 import { everyUnitOf, registryOf } from './registry-history.ts'
@@ -88,22 +87,8 @@ function pendingFrom(view: View, from: number, gone: Gone): PendingWork {
   return { pending, busySince }
 }
 
-/** The machines that are off at the end, and since when. */
-type Gone = ReadonlyMap<MachineId, number>
-
 /** One that went off at the last moment, as for a reboot, was rightly in the registry until then. */
 const lostBy =
   (gone: Gone, at: number) =>
   (machine: MachineId): boolean =>
     (gone.get(machine) ?? Infinity) <= at
-
-function goneAtEnd(view: View): Gone {
-  const gone = new Map(
-    view.topology.machines.flatMap(({ id, spare }) => (spare === true ? [[id, 0] as [MachineId, number]] : [])),
-  )
-  for (const event of eventsAmong(view, 'machine.off', 'machine.on')) {
-    if (event.kind === 'machine.off') gone.set(event.machine, event.at)
-    else gone.delete(event.machine)
-  }
-  return gone
-}
