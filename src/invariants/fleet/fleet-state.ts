@@ -4,6 +4,8 @@
 import type { Event, EventOf, MachineId } from '../../history/event.ts'
 import { concernedBy } from '../../fleet/placement/concerns.ts'
 import { Planner } from '../../fleet/placement/planner.ts'
+import { decodeMachine } from '../../fleet/registry/codecs.ts'
+import { RecordUnreadable } from '../../fleet/registry/fields.ts'
 import { parseKey } from '../../fleet/registry/parse-key.ts'
 import type { Snapshot } from '../../fleet/snapshot.ts'
 import type { Topology } from '../../machine/topology.ts'
@@ -90,16 +92,19 @@ export class FleetState {
     return registered !== undefined && registered.host !== host && this.#hosts.has(registered.host)
   }
 
-  #registered(id: MachineId): void {
-    const host = this.#sharedIds.has(id) ? this.snapshot.machines.get(id)?.host : undefined
-    if (host !== undefined && this.#hosts.get(host)?.id === id) this.#shown.registered(id, host)
+  /** By the write itself: the snapshot may be that of the end. */
+  #registered(event: StoreEvent, id: MachineId): void {
+    const host = this.#sharedIds.has(id) && event.kind === 'store.put' ? hostIn(event, id) : undefined
+    if (host === undefined || this.#hosts.get(host)?.id !== id) return
+    this.#shown.registered(id, host)
+    this.#processes.registered(id, host)
   }
 
   #written(event: StoreEvent): boolean {
     if (!this.#registry.see(event)) return false
     const subject = parseKey(event.key)
     this.#toldOf(subject && 'machine' in subject ? subject.machine : undefined)
-    if (subject?.kind === 'presence') this.#registered(subject.machine)
+    if (subject?.kind === 'presence') this.#registered(event, subject.machine)
     if (subject?.kind === 'state') this.#records.see(event, subject)
     else if (subject?.kind === 'job' && subject.part === 'target-state') this.#processes.targeted(event, subject.name)
     else if (subject?.kind === 'job' && subject.part === 'job-state') {
@@ -229,5 +234,15 @@ export class FleetState {
   #pendingOn(id: MachineId): Generator<string> {
     const [processes, records] = [this.#processes, this.#records]
     return pendingOn({ snapshot: this.snapshot, shown: this.#shown.all.get(id), processes, records }, id)
+  }
+}
+
+/** The machine that a presence is of; undefined: nobody can read it. */
+function hostIn({ key, value }: EventOf<'store.put'>, id: MachineId): MachineId | undefined {
+  try {
+    return decodeMachine(key, id, value).host
+  } catch (error) {
+    if (error instanceof RecordUnreadable) return undefined
+    throw error
   }
 }

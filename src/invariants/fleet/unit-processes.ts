@@ -25,7 +25,7 @@ export class UnitProcesses {
   readonly #recalled = new Set<string>()
   /** By unit, the ids of the machines that stopped it while it was recalled, and have not tried to start it since. */
   readonly #stopped = new Map<string, Set<MachineId>>()
-  /** By id, the machine that joined under it last. What its twin goes through changes nothing. */
+  /** By id, the machine that was registered under it last. What its twin goes through changes nothing. */
   readonly #joined = new Map<MachineId, MachineId>()
 
   /** @param idOf the id under which a machine's fleet registers */
@@ -54,18 +54,14 @@ export class UnitProcesses {
         return this.#running.get(this.#idOf(event.machine))?.get(event.machine)?.delete(event.process) === true
       case 'machine.off': {
         const id = this.#idOf(event.machine)
-        if (id !== undefined && (this.#joined.get(id) ?? event.machine) === event.machine) {
+        if (id !== undefined && this.#has(id, event.machine)) {
           for (const ids of [...this.#tried.values(), ...this.#stopped.values()]) ids.delete(id)
           this.#fenced.delete(id)
         }
         return this.#running.get(id)?.delete(event.machine) === true
       }
-      case 'fleet.joined': {
-        const before = this.#joined.get(event.machine)
-        this.#joined.set(event.machine, toldBy(event))
-        return before !== undefined && before !== toldBy(event)
-      }
       case 'fleet.fenced':
+        if (!this.#has(event.machine, toldBy(event))) return false
         this.#fenced.set(event.machine, new Set(event.units))
         return true
       case 'unit.failed':
@@ -77,6 +73,16 @@ export class UnitProcesses {
       default:
         return false
     }
+  }
+
+  /** By the store: the machine itself may hear of that only when its twin has the id. */
+  registered(id: MachineId, machine: MachineId): void {
+    this.#joined.set(id, machine)
+  }
+
+  /** Whether the id is this machine's, and not its twin's. */
+  #has(id: MachineId, machine: MachineId): boolean {
+    return (this.#joined.get(id) ?? machine) === machine
   }
 
   #shown({ unit, machine: id, load, active }: EventOf<'unit.state'>): void {
@@ -111,9 +117,8 @@ export class UnitProcesses {
 
   /** The processes on the machine that has this id. Its twin has no session, and so leaves its global units as they are. */
   *on(id: MachineId): Generator<Up> {
-    const joined = this.#joined.get(id)
     for (const [machine, processes] of this.#running.get(id) ?? []) {
-      if (joined === undefined || joined === machine || this.#idOf(joined) !== id) yield* processes.values()
+      if (this.#has(id, machine)) yield* processes.values()
     }
   }
 
