@@ -10,7 +10,7 @@ import { jobKey, JOBS, stateKey } from '../registry/keys.ts'
 import { readRange } from '../registry/read-range.ts'
 import { readStates } from '../registry/states.ts'
 import { type Desired, desiredOn } from '../placement/desired.ts'
-import { lacksUnit } from '../placement/ties.ts'
+import { lacksUnit, startedBy } from '../placement/ties.ts'
 import type { Job, Snapshot } from '../snapshot.ts'
 import { isRefused, type Readiness, readinessOf, together } from './readiness.ts'
 
@@ -41,6 +41,9 @@ function isToRun(
   desired: (machine: MachineId) => Desired,
 ): boolean {
   if (unit === undefined || targetState !== 'launched' || unit.requirements.global || target === undefined) return false
+  // its start may wait for another file of a unit that is left as it is
+  const beside = (name: string) => (jobs.get(name)?.target === target ? jobs.get(name)?.unit : undefined)
+  if ([...startedBy(unit, beside)].some((name) => jobs.get(name)?.targetState === undefined)) return false
   return !lacksUnit(unit, (name) => {
     const { unit: other, target: there, targetState: state = 'inactive' } = jobs.get(name) ?? {}
     // a global unit spares the machines that are not what it requires, or have its rival
