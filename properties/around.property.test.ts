@@ -34,6 +34,9 @@ const nearMiss = on(
   { when: { at: 3_000 }, do: 'power-cut', machine: 'm2', forMs: 100 },
 )
 
+/** It breaks etcd-quorum on any platform. */
+const loneMember = on(cluster({ both: 1 }), { when: { at: 0 }, do: 'ask-reboot', machine: 'm0' })
+
 function look(around: readonly Schedule[], platform: Platform, batches: readonly number[], seed = 1) {
   const neighbourhood = new Neighbourhood(around, seed)
   const onTried = neighbourhood.saw.bind(neighbourhood)
@@ -89,7 +92,6 @@ describe('schedules around some that are given', () => {
   })
 
   test('say nothing of a platform where the reference breaks a promise too, unless they were given', () => {
-    const loneMember = on(cluster({ both: 1 }), { when: { at: 0 }, do: 'ask-reboot', machine: 'm0' })
     const { hits, tally } = look([loneMember], { ...reference, name: 'copy' }, [0])
     expect(hits.map(({ tried }) => tried.schedule)).toEqual([loneMember])
     expect([tally.runs, tally.undecided > BATCH / 2]).toEqual([BATCH, true])
@@ -108,12 +110,24 @@ describe('seatrial hunt --around', () => {
     writeFileSync(join(folder, 'miss.json'), JSON.stringify(nearMiss))
     const platform = path('../platforms/seeded-bugs/unlock-by-stranger.ts')
     expect(seatrial('run', 'miss.json', '--platform', platform, '--out', 'runs/held').status).toBe(0)
+    rmSync(join(folder, 'runs/held/history.jsonl')) // as people do with what is large
     const { status, stdout } = seatrial('hunt', '--around', 'runs', '--seed', '1', '--first', '--out', 'found')
     expect(stdout).toMatch(/^around +1 schedule, on .*unlock-by-stranger\.ts$/m)
     expect(status).toBe(1)
     const { schedule, hunt } = parseResult(readFileSync(join(folder, 'found/result.json'), 'utf8'))
     expect(schedule.topology).toEqual(nearMiss.topology)
     expect(hunt?.shares?.[0]?.options).toContain('--around ')
+  })
+
+  test('tries all that it is given, however short its time', () => {
+    mkdirSync(join(folder, 'many'))
+    const write = (name: string, schedule: Schedule) =>
+      writeFileSync(join(folder, `many/${name}.json`), JSON.stringify(schedule))
+    for (let seed = 0; seed < 2 * BATCH; seed++) write(`a-${seed}`, { ...nearMiss, seed })
+    write('z', loneMember)
+    const { status, stdout } = seatrial('hunt', '--around', 'many', '--seconds', '0.01', '--out', 'last')
+    expect([status, stdout]).toEqual([1, expect.stringContaining(`etcd-quorum, in run ${2 * BATCH + 1};`)])
+    expect(seatrial('hunt', '--around', 'many', '--runs', '100').stderr).toContain('there are 129 schedules')
   })
 
   test('refuses a folder without schedules, before anything is written', () => {

@@ -66,12 +66,6 @@ export class Tally {
     this.#pairs?.add(recording.events)
   }
 
-  /** One more run, which says nothing. */
-  passOver(): undefined {
-    this.runs++
-    this.#undecided++
-  }
-
   at(ms: number): HuntTally {
     return {
       runs: this.runs,

@@ -76,10 +76,9 @@ export class Hunter {
 
   /** Runs one schedule, and counts it. */
   look(schedule: Schedule, tally: Tally): Hit | undefined {
-    const tried = this.#runToItsFind(schedule)
-    this.#options.onTried?.(tried)
-    if (this.#asksTooMuch(schedule, tried)) return tally.passOver()
+    const tried = this.#fairly(schedule)
     tally.add(tried)
+    this.#options.onTried?.(tried)
     const score = eventfulness(tried)
     if (score > this.#mostEventful) {
       this.#mostEventful = score
@@ -87,14 +86,21 @@ export class Hunter {
     }
     if (tried.judgement.verdict === 'harness-fault') return { tried }
     const mayTell = tried.schedule === schedule && needsMoreTime(tried.judgement) // else it was too long as it is
-    return this.#hit(tried) ?? (mayTell ? this.#hit(this.#runToItsFind(withMoreTime(schedule))) : undefined)
+    return this.#hit(tried) ?? (mayTell ? this.#hit(this.#fairly(withMoreTime(schedule))) : undefined)
   }
 
-  #asksTooMuch(schedule: Schedule, tried: Tried): boolean {
+  /** The run; undecided, where it is a changed one that asks too much. */
+  #fairly(schedule: Schedule): Timed {
     const { world, platform, around } = this.#options
-    if (around === undefined || platform === reference || around.includes(schedule)) return false
-    if (tried.judgement.verdict !== 'violated') return false
-    return runTrialNow(world, tried.schedule, reference).judgement.verdict === 'violated'
+    const tried = this.#runToItsFind(schedule)
+    if (around === undefined || platform === reference || around.includes(schedule)) return tried
+    if (tried.judgement.verdict !== 'violated') return tried
+    if (runTrialNow(world, tried.schedule, reference).judgement.verdict !== 'violated') return tried
+    const verdict = { kind: 'undecided', why: 'the reference breaks a promise in this schedule too' } as const
+    const invariants = tried.judgement.invariants.map((each) =>
+      each.verdict.kind === 'violated' ? { ...each, verdict } : each,
+    )
+    return { ...tried, judgement: { ...tried.judgement, verdict: 'undecided', invariants } }
   }
 
   #hit(tried: Timed): Hit | undefined {

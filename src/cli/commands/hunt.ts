@@ -89,6 +89,10 @@ export async function huntCommand(options: HuntCommandOptions, command?: Command
     if (idle) warn(`${paint.yellow('undecided')} ${why}`)
   }
   const around = options.around && (await readAround(options.around, options.platform))
+  const given = around?.schedules.length ?? 0
+  if ((options.runs ?? MOST_RUNS) < given) {
+    throw new UsageError(`--runs: there are ${given} schedules to hunt around, expected so many or more`)
+  }
   const seed = options.seed ?? freshSeed()
   const heading = options.every === undefined ? [`${paint.dim('seed')}     ${seed}`] : []
   if (own) heading.push(`${paint.dim('cluster')}  ${takenFrom({ ...own, unitFiles }, options.pace)}`)
@@ -99,7 +103,7 @@ export async function huntCommand(options: HuntCommandOptions, command?: Command
     seed,
     maxRuns: options.runs ?? MOST_RUNS,
     maxMs: secondsOf(options) * 1000,
-    quiet: quietOf(options),
+    quiet: quietOf(options, given),
     shard: options.shard,
     every: options.every,
     updates: options.updates,
@@ -132,10 +136,10 @@ function refuseShard({ shard, seed, runs = MOST_RUNS }: HuntCommandOptions): voi
 const secondsOf = ({ seconds, patience, shard, runs, every }: HuntCommandOptions): number =>
   seconds ?? (patience !== undefined || every !== undefined || (shard && runs !== undefined) ? Infinity : 10)
 
-/** Shards look at all of their schedules, or together they would not look at those of one hunt. */
-function quietOf({ first, all, patience, shard }: HuntCommandOptions): Quiet | undefined {
+/** Shards look at all of their schedules, or together they would not look at those of one hunt. No patience ends among those that are given. */
+function quietOf({ first, all, patience, shard }: HuntCommandOptions, given: number): Quiet | undefined {
   if (first) return undefined
-  if (patience !== undefined) return { patience }
+  if (patience !== undefined) return { patience: Math.max(patience, given) }
   return all || shard ? 'never' : 'finds'
 }
 

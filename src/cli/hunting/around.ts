@@ -1,7 +1,7 @@
 // What `hunt --around` names: schedules, runs, and folders of either.
 
 import { readdirSync } from 'node:fs'
-import { join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { printableLine } from '../../reporting/printable.ts'
 import { count } from '../../reporting/time-words.ts'
 import type { Schedule } from '../../schedule/schedule.ts'
@@ -9,9 +9,10 @@ import { UsageError } from '../exit.ts'
 import { readSchedule } from '../files.ts'
 import { statOf } from '../read-text.ts'
 import { reasonOf } from '../replace-file.ts'
-import { filesOfRunIn, runAt, SCHEDULES } from '../run-files.ts'
+import { filesOfRunIn, runAt, SCHEDULES, startsAs } from '../run-files.ts'
 import { refuseTypos } from '../slips.ts'
-import { platformBeside, platformOf } from '../stored-run.ts'
+import { platformOf, readRun } from '../stored-run.ts'
+import { paint, warn } from '../terminal.ts'
 import { isYaml } from '../yaml.ts'
 
 export interface Around {
@@ -37,7 +38,7 @@ export async function readAround(paths: readonly string[], typed: string | undef
     refuseTypos(file, schedule)
     schedules.set(JSON.stringify(schedule), schedule)
   }
-  return { schedules: [...schedules.values()], platform: typed ?? (await platformOfAll(files)) }
+  return { schedules: [...schedules.values()], platform: await platformOfAll(files, typed) }
 }
 
 export const wordsOf = ({ schedules, platform }: Around): string =>
@@ -47,6 +48,10 @@ export const wordsOf = ({ schedules, platform }: Around): string =>
 function schedulesAt(named: string): readonly string[] {
   const path = SCHEDULES.some((name) => named.endsWith(name)) ? named : runAt(named)
   if (statOf(path)?.isDirectory() !== true) return [path]
+  if (startsAs(join(path, 'result.json'), 'container-result')) {
+    warn(`${paint.yellow('left out')} ${printableLine(path)}, which is a run of services`)
+    return []
+  }
   const isRun = filesOfRunIn(path).length > 0
   return namesIn(path).flatMap((name) => {
     const below = join(path, name)
@@ -66,12 +71,14 @@ function namesIn(folder: string): readonly string[] {
 }
 
 /** On the reference a hunt around the bug of another platform would hold, and say nothing. */
-async function platformOfAll(files: readonly string[]): Promise<string | undefined> {
+async function platformOfAll(files: readonly string[], typed: string | undefined): Promise<string | undefined> {
+  const folders = new Set(files.filter((file) => SCHEDULES.includes(basename(file))).map((file) => dirname(file)))
   const platforms = new Set<string | undefined>()
-  for (const file of files) {
-    const beside = await platformBeside(file)
-    if (beside) platforms.add(await platformOf(file, beside))
+  for (const folder of folders) {
+    // read also where a platform was typed: one whose schedule is not whole is refused there
+    const run = filesOfRunIn(folder).length > 0 ? await readRun(folder) : undefined
+    if (run && typed === undefined) platforms.add(await platformOf(folder, run))
   }
   if (platforms.size > 1) throw new UsageError('--around: these ran on several platforms, expected --platform with one')
-  return [...platforms][0]
+  return typed ?? [...platforms][0]
 }

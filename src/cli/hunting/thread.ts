@@ -103,7 +103,8 @@ async function work({ job, cells }: ThreadData): Promise<void> {
   const hunter = new Hunter(options)
   const batches = made ?? new Batches(options, seed)
   const began = clock()
-  const isLate = (): boolean => shared.stopped || clock() - began >= maxMs
+  // those that were given are all tried, however long that takes
+  const isLate = (): boolean => shared.stopped || (clock() - began >= maxMs && run >= (job.around?.length ?? 0))
   const told = new Set<string>()
 
   /** Whether the hunt ends here. */
