@@ -27,7 +27,7 @@ export function fileAt(path: string, folder: string, context: Context): Tree | u
   const text = context.files.read(path)
   if (text === undefined) return undefined
   const source = { file: path, folder, variables: context.variables }
-  const trees = parseTrees(text, source, context.variables, (name, at) => noteUnset(context, name, at))
+  const trees = parseTrees(text, source, (name, at) => noteUnset(context, name, at))
   const [first, ...more] = trees.filter(({ kind }) => kind !== 'nothing')
   if (first === undefined) throw new ComposeInvalid({ source, line: 1 }, 'the file is empty')
   if (first.kind !== 'mapping') throw new ComposeInvalid(first, 'this is no compose file, which begins with services:')

@@ -52,8 +52,7 @@ const MOST_LEVELS = 100
  */
 export function parseTrees(
   text: string,
-  source: Source,
-  variables: Variables,
+  source: Required<Source>,
   onUnset: (name: string, place: Place) => void,
 ): readonly Tree[] {
   const lines = new LineCounter()
@@ -65,7 +64,7 @@ export function parseTrees(
       const [what = ''] = error.message.split(' at line')
       throw new ComposeInvalid({ source, line: error.linePos?.[0].line ?? 1 }, hintOf(what))
     }
-    return new TreeMaker(document, lines, source, variables, onUnset).tree(document.contents, { source, line: 1 })
+    return new TreeMaker(document, lines, source, onUnset).tree(document.contents, { source, line: 1 })
   })
 }
 
@@ -75,22 +74,19 @@ const hintOf = (what: string): string =>
 class TreeMaker {
   readonly #document: Document
   readonly #lines: LineCounter
-  readonly #source: Source
-  readonly #variables: Variables
+  readonly #source: Required<Source>
   readonly #onUnset: (name: string, place: Place) => void
   #values = 0
 
   constructor(
     document: Document,
     lines: LineCounter,
-    source: Source,
-    variables: Variables,
+    source: Required<Source>,
     onUnset: (name: string, place: Place) => void,
   ) {
     this.#document = document
     this.#lines = lines
     this.#source = source
-    this.#variables = variables
     this.#onUnset = onUnset
   }
 
@@ -139,7 +135,7 @@ class TreeMaker {
   }
 
   #filled(text: string, place: Place): string {
-    const filled = interpolate(text, this.#variables, (name) => this.#onUnset(name, place))
+    const filled = interpolate(text, this.#source.variables, (name) => this.#onUnset(name, place))
     if (filled.problem !== undefined) throw new ComposeInvalid(place, filled.problem)
     return filled.text
   }
