@@ -19,12 +19,7 @@ export function printPlan({ topology }: Setting, plans: readonly Plan[]): void {
     ['group', 'at once', 'half have it', 'all have it', 'longest wait for others', 'left when the window closed'],
     ...rows,
   ])
-  print()
-  const untilMs = Math.max(...plans.map((plan) => plan.spanMs))
-  for (const plan of plans) {
-    for (const group of plan.groups) print(`${titleOf(plan, group, plans)}  ${pictureOf(group, untilMs / plan.spanMs)}`)
-  }
-  print(paint.dim(`${''.padEnd(TITLE)}  how many have it, from the publication until ${after(untilMs)} later`))
+  printPictures(plans)
   for (const plan of plans) printLosses(plan, plans)
   for (const plan of plans) printFreezes(plan, plans)
   for (const plan of plans) {
@@ -42,6 +37,16 @@ export function printPlan({ topology }: Setting, plans: readonly Plan[]): void {
   )
 }
 
+function printPictures(plans: readonly Plan[]): void {
+  const untilMs = Math.max(...plans.map((plan) => plan.spanMs))
+  if (untilMs === 0) return // no machine ever has it
+  print()
+  for (const plan of plans) {
+    for (const group of plan.groups) print(`${titleOf(plan, group, plans)}  ${pictureOf(group, untilMs / plan.spanMs)}`)
+  }
+  print(paint.dim(`${''.padEnd(TITLE)}  how many have it, from the publication until ${after(untilMs)} later`))
+}
+
 const atOnce = ({ max = 1 }: Plan): string => String(max)
 
 const nameOf = (group: string): string => (group === '' ? 'default' : group)
@@ -55,7 +60,7 @@ const rowOf = (
   specs.some((spec) => spec.group === group && spec.strategy === 'reboot') ? 'no limit' : atOnce(plan),
   times(half, plan),
   times(all, plan),
-  wait.most === 0 ? 'none' : times(wait, plan),
+  wait.most > 0 ? times(wait, plan) : half.median === Infinity ? '' : 'none', // a wait is known once it is over
   hasWindows ? `${left.median}, ${left.most}` : '',
 ]
 

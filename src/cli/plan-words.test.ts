@@ -1,0 +1,44 @@
+import { afterEach, expect, jest, test } from '@jest/globals'
+import { QUICK } from '../machine/tuning.ts'
+import type { GroupFigures } from '../planning/figures.ts'
+import type { Plan } from '../planning/plan.ts'
+import { cluster } from '../schedule/arbitrary.ts'
+import { printPlan } from './plan-words.ts'
+
+afterEach(() => void jest.restoreAllMocks())
+
+const HOUR = 3_600_000
+const spread = (median: number, most = median) => ({ median, most })
+
+function printed(group: Partial<GroupFigures>, plan: Partial<Plan> = {}): string {
+  const write = jest.spyOn(process.stdout, 'write').mockReturnValue(true)
+  const figures = { half: spread(HOUR), all: spread(2 * HOUR, 50 * HOUR), wait: spread(0), left: spread(0) }
+  const groups = [{ group: '', machines: 3, hasWindows: false, curve: [0, 0.5, 1], ...figures, ...group }]
+  printPlan({ topology: cluster({ both: 3 }), tuning: QUICK }, [
+    { max: 1, rollouts: 10, spanMs: 50 * HOUR, groups, broken: {}, losses: [], freezes: [], ...plan },
+  ])
+  return write.mock.calls.map(([text]) => text).join('')
+}
+
+test('a plan has the median and the worst of each time, and a picture', () => {
+  const text = printed({})
+  expect(text).toMatch(/^default \(3\) +1 +1 h, 1 h +2 h, 2 days 2 h +none$/m)
+  expect(text).toContain(' ▄█\n')
+  expect(text).toContain('from the publication until 2 days 2 h later')
+})
+
+test('where nobody ever has the release, it has no picture and does not say that nobody waited', () => {
+  const text = printed({ half: spread(Infinity), all: spread(Infinity), curve: [0, 0, 0] }, { max: 0, spanMs: 0 })
+  expect(text).toMatch(/^default \(3\) +0 +never, never +never, never$/m)
+  expect(text).not.toContain('how many have it')
+})
+
+test('what did not happen in a rollout that was given up is not called never', () => {
+  expect(printed({ all: spread(HOUR, Infinity) }, { cutMs: 72 * HOUR })).toContain('1 h, over 3 days 0 h')
+})
+
+test('a promise that broke is said', () => {
+  expect(printed({}, { max: 2, broken: { 'etcd-quorum': 4 } })).toContain(
+    'with 2 at once etcd-quorum broke in 4 rollouts of 10',
+  )
+})
