@@ -25,12 +25,15 @@ import { wakeUp } from './wake.ts'
 export interface FenceRules {
   readonly fenceAt: (session: Session, tuning: FleetTuning) => number
   readonly onSessionLost: (memory: AgentMemory, units: readonly ManagedUnit[]) => readonly UnitName[]
+  /** The units at rest that systemd must not start. */
+  readonly barredUnits: typeof barredUnits
 }
 
 export const FENCE_RULES: FenceRules = {
   /** When all units but global ones are killed, unless a keep-alive is answered before; in ms since the run began. */
   fenceAt: (session, tuning) => session.validUntil - tuning.fenceMs,
   onSessionLost: forgetClaims,
+  barredUnits,
 }
 
 /** Returns the running units that the fence covers: they are killed. To start them again, the agent needs new claims. */
@@ -85,7 +88,7 @@ export function* tellFence(parts: FleetParts, memory: AgentMemory, rules: FenceR
   const units = manager.units()
   const running = new Set(units.filter(mayRun).map(({ name }) => name))
   for (const name of memory.fenced) if (!running.has(name)) memory.fenced.delete(name)
-  const barred = barredUnits(manager, memory)
+  const barred = rules.barredUnits(manager, memory)
   noteInherited(parts, memory, barred)
   const guarded = new Set([...guardedUnits(memory, units)].filter((name) => !barred.has(name)))
   // a global unit may have a deadline from when it was another unit: that would move no more, and the unit would be killed
