@@ -47,6 +47,24 @@ describe('drawn schedules', () => {
     expect(longestHang(false)).toBeGreaterThan(2 * QUICK.callTimeoutMs)
   })
 
+  test('a machine that changed its group is rebooted by hand, unless a full store may have left that group open', () => {
+    const drawn = fc.sample(scheduleArbitrary({ pace: 'quick', updates: 'always', fleet: 'never' }), {
+      seed: 1,
+      numRuns: 1_500,
+    })
+    const byHand = (isFull: boolean) =>
+      new Set(
+        drawn
+          .filter((schedule) => of(schedule, 'fill-store').length > 0 === isFull)
+          .flatMap((schedule) =>
+            of(schedule, 'configure')
+              .filter(({ text }) => text?.includes('LOCKSMITHD_GROUP=closed'))
+              .map((moved) => of(schedule, 'operator-reboot').some(({ machine }) => machine === moved.machine)),
+          ),
+      )
+    expect([byHand(false), byHand(true)]).toEqual([new Set([true]), new Set([false])])
+  })
+
   test('a given cluster decides by its channels', () => {
     const topology = cluster({ both: 3 })
     const channelled = { machines: topology.machines.map((machine) => ({ ...machine, channel: 'beta' })) }

@@ -120,7 +120,7 @@ const STORIES: readonly (readonly [Story, Share])[] = [
 export function withLateChanges(schedule: Schedule): Schedule {
   const chance = scattered(schedule.seed)
   const late = STORIES.flatMap(([story, share]) => (share(chance, schedule) ? story(schedule, chance) : []))
-  return late.length === 0 ? schedule : { ...schedule, steps: [...schedule.steps, ...late] }
+  return late.length === 0 ? schedule : { ...schedule, steps: keptClosed([...schedule.steps, ...late]) }
 }
 
 /** A machine that stands by is there to be added. */
@@ -225,7 +225,6 @@ function regrouped({ topology, tuning }: Schedule, chance: number): readonly Ste
   const machine = oneOf(able, chance, 9)?.id
   if (machine === undefined || membersOf(topology).length === 0) return []
   const plusMs = below(tuning.goodAfterMs, chance, 10)
-  const text = `LOCKSMITHD_GROUP=${CLOSED}\nREBOOT_STRATEGY=off\n`
   const unheard: Step = {
     when: { on: 'boot.good', machine, plusMs: 0 },
     ...{ do: 'lose-answer', machine, calls: 'reads', applied: false, forMs: 2 * tuning.callTimeoutMs },
@@ -235,7 +234,7 @@ function regrouped({ topology, tuning }: Schedule, chance: number): readonly Ste
   return [
     { when: { at: 0 }, ...closed },
     { when: { at: 0 }, do: 'ask-reboot', machine },
-    { when: { on: 'boot.started', machine, plusMs }, do: 'configure', machine, text },
+    { when: { on: 'boot.started', machine, plusMs }, do: 'configure', machine, text: REGROUPING },
     ...(below(2, chance, 24) === 0 ? [] : [unheard]),
     { when: { on: 'boot.good', machine, plusMs: tuning.callTimeoutMs }, ...closed },
     { when: { on: 'boot.good', machine, plusMs: 5 * tuning.callTimeoutMs }, do: 'operator-reboot', machine },
@@ -243,6 +242,14 @@ function regrouped({ topology, tuning }: Schedule, chance: number): readonly Ste
 }
 
 const CLOSED = 'closed'
+const REGROUPING = `LOCKSMITHD_GROUP=${CLOSED}\nREBOOT_STRATEGY=off\n`
+
+/** A full store may refuse to close the group both times. A reboot by hand would then break promises on any platform. */
+function keptClosed(steps: readonly Step[]): readonly Step[] {
+  if (!steps.some((step) => step.do === 'fill-store')) return steps
+  const moved = steps.flatMap((step) => (step.do === 'configure' && step.text === REGROUPING ? [step.machine] : []))
+  return steps.filter((step) => step.do !== 'operator-reboot' || !moved.includes(step.machine))
+}
 
 /**
  * An operator reboots a machine by hand. It stands still before it hears that it has its slot, and another operator frees that; or
