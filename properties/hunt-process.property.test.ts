@@ -1,6 +1,6 @@
 // A hunt or a run as a process of its own: what a signal leaves of it, and what a platform on trial can do to it.
 
-import { spawn } from 'node:child_process'
+import { spawn, spawnSync } from 'node:child_process'
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -41,6 +41,24 @@ function misbehaving(typed: readonly string[], called: string, signal?: NodeJS.S
   })
   return new Promise((done) => child.on('close', (code, by) => done({ code, signal: by, output, out })))
 }
+
+describe('in a working directory that has been removed', () => {
+  test.each([
+    [
+      ['run', path('once-broken/soaks-after-refused-reboot.json')],
+      /^seatrial: reports.*: cannot be written \(there is no such folder\)\n$/,
+    ],
+    [['hunt', '--runs', '1'], /^seatrial: the working directory is gone, expected one that is there\n$/],
+  ])('a command ends with one line (%#)', (typed, line) => {
+    const command = ['-c', 'rmdir "$PWD" && exec "$@"', 'sh', process.execPath, path('../src/cli/main.ts'), ...typed]
+    const { status, stderr } = spawnSync('sh', command, {
+      cwd: mkdtempSync(join(folder, 'removed-')),
+      env: { ...process.env, NODE_OPTIONS: '' },
+      ...({ encoding: 'utf8', timeout: 60_000, killSignal: 'SIGKILL' } as const),
+    })
+    expect([status, stderr]).toEqual([2, expect.stringMatching(line)])
+  })
+})
 
 describe('a hunt that is stopped', () => {
   test.each(['SIGINT', 'SIGTERM', 'SIGHUP'] as const)('by %s shows and writes what it has', async (signal) => {

@@ -1,9 +1,10 @@
 // Claims a folder for one run: it can be written, no other run writes there, and what an earlier run left is removed. Files
 // that no run wrote are left alone, and where they are in the way the run does not begin.
 
-import { existsSync, mkdirSync, readdirSync, rmdirSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, readdirSync, rmdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { UsageError } from './exit.ts'
+import { makeFolder } from './make-folder.ts'
 import { filesOfRunIn, OF_A_RUN } from './run-files.ts'
 import { beside, reasonOf } from './replace-file.ts'
 import { lockFile } from './run-lock.ts'
@@ -28,7 +29,7 @@ export function claim(folder: string, names: readonly string[]): Disposable {
     throw new UsageError(`${join(folder, stranger)}: is there, and no run wrote it; expected another folder`)
   }
   const lock = writing(folder, () => {
-    mkdirSync(folder, { recursive: true })
+    makeFolder(folder)
     return lockFile(join(folder, LOCK))
   })
   if (lock === undefined) throw new UsageError(`${folder}: another run writes there, expected another folder`)

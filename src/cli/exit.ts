@@ -46,6 +46,9 @@ export const stackOf = (error: unknown): string =>
 /** The exit code of an error and what to print of it. */
 export function explain(error: unknown): { readonly exit: ExitCode; readonly text: string } {
   if (error instanceof UsageError) return { exit: EXIT.usage, text: printableLine(error.message) } // it may quote a file
+  // by its text: of an error in a hunt's thread nothing else arrives
+  if (stackOf(error).includes('uv_cwd'))
+    return { exit: EXIT.usage, text: 'the working directory is gone, expected one that is there' }
   const isLacking = error instanceof Error && LACKING.has(error.name)
   return { exit: EXIT['harness-fault'], text: isLacking ? error.message : stackOf(error) }
 }

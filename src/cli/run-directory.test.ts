@@ -97,6 +97,7 @@ describe('the directory of a run', () => {
   test('is refused where there can be none', () => {
     writeFileSync(at('file'), '')
     expect(() => open(at('file/below'))).toThrow(/below: cannot be written \(part of its path is no folder\)$/)
+    expect(() => open(at('file'))).toThrow(/file: cannot be written \(a file of that name is in the way\)$/)
   })
 
   test('has one writer at a time', () => {

@@ -1,7 +1,7 @@
 // `seatrial init compose.yaml`: writes the first commands of a workload for the services of a compose file. They ask each published
 // port for a connection: a trial can begin with that, and whoever knows the services says more in them.
 
-import { chmodSync, existsSync, mkdirSync, writeFileSync } from 'node:fs'
+import { chmodSync, existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Project } from '../../containers/compose/project.ts'
 import { readProject } from '../../containers/compose/read.ts'
@@ -9,6 +9,7 @@ import { addressesOf } from '../../containers/workload/addresses.ts'
 import { hostFiles } from '../containers/host-files.ts'
 import { ownVariables, toldPlainly } from '../containers/services.ts'
 import { EXIT, type ExitCode, UsageError } from '../exit.ts'
+import { makeFolder } from '../make-folder.ts'
 import { reasonOf } from '../replace-file.ts'
 import { typed } from '../results.ts'
 import { print } from '../terminal.ts'
@@ -34,7 +35,7 @@ export async function initWorkload(
     )
   }
   try {
-    mkdirSync(folder, { recursive: true })
+    makeFolder(folder)
     for (const [name, text] of Object.entries(commandsFor(ports))) {
       writeFileSync(join(folder, name), text)
       chmodSync(join(folder, name), name === HELPER ? 0o644 : 0o755) // also of one that was there
