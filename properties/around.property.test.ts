@@ -1,7 +1,7 @@
 // A hunt around schedules that are given: what it looks at, what it finds, and what it takes from a run.
 
 import { spawnSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -128,6 +128,15 @@ describe('seatrial hunt --around', () => {
     const { status, stdout } = seatrial('hunt', '--around', 'many', '--seconds', '0.01', '--out', 'last')
     expect([status, stdout]).toEqual([1, expect.stringContaining(`etcd-quorum, in run ${2 * BATCH + 1};`)])
     expect(seatrial('hunt', '--around', 'many', '--runs', '100').stderr).toContain('there are 129 schedules')
+  })
+
+  test('looks once into a folder to which links lead back', () => {
+    mkdirSync(join(folder, 'round/below'), { recursive: true })
+    writeFileSync(join(folder, 'round/below/miss.json'), JSON.stringify(nearMiss))
+    for (const name of ['up', 'up-too']) symlinkSync('..', join(folder, 'round/below', name))
+    expect(seatrial('hunt', '--around', 'round', '--runs', '1', '--out', 'once').stdout).toMatch(
+      /^around +1 schedule,/m,
+    )
   })
 
   test('refuses a folder without schedules, before anything is written', () => {

@@ -15,7 +15,8 @@ import type { Schedule } from '../schedule/schedule.ts'
 import { UsageError } from './exit.ts'
 import { readHistory, readPartialHistory, readResult, readSchedule } from './files.ts'
 import { inRun, startsAs } from './run-files.ts'
-import { LONGEST_HISTORY, LONGEST_TEXT } from './read-text.ts'
+import { LONGEST_TEXT } from './read-bytes.ts'
+import { LONGEST_HISTORY } from './read-text.ts'
 import { headerOf } from './run-directory.ts'
 
 let folder: string
@@ -114,7 +115,7 @@ test('a file that is too long is refused before it is read', async () => {
   truncateSync(file, LONGEST_TEXT + 1) // takes no room on the disk
   await expect(readSchedule(file)).rejects.toThrow(/long: 501 MB long, expected at most 500 MB$/)
   truncateSync(file, LONGEST_HISTORY + 1)
-  await expect(readHistory(file)).rejects.toThrow(/long: 1,001 MB long, expected at most 1,000 MB$/)
+  await expect(readHistory(file)).rejects.toHaveProperty('message', `${file}: 1,001 MB long, expected at most 1,000 MB`)
 })
 
 describe('what a power cut or an editor has left', () => {

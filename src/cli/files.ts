@@ -90,7 +90,10 @@ function parsed<T>(place: string, parse: () => T): T {
     if (error instanceof ScheduleInvalid || error instanceof HistoryInvalid || error instanceof ResultInvalid) {
       throw new UsageError(`${place}: ${error.message}`, { cause: error })
     }
-    if (error instanceof UsageError) throw new UsageError(`${place}: ${error.message}`, { cause: error })
+    // of a file that the text names; what is wrong with the file itself has its name already
+    if (error instanceof UsageError && !error.message.startsWith(`${place}: `)) {
+      throw new UsageError(`${place}: ${error.message}`, { cause: error })
+    }
     throw error
   }
 }

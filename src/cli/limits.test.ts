@@ -3,7 +3,8 @@ import { expect, test } from '@jest/globals'
 import { MAX_DEPTH } from '../runtime/json.ts'
 import { MOST_STEPS } from '../schedule/schedule.ts'
 import { MOST_MACHINES } from '../schedule/setting-schema.ts'
-import { LONGEST_HISTORY, LONGEST_TEXT } from './read-text.ts'
+import { LONGEST_TEXT } from './read-bytes.ts'
+import { LONGEST_HISTORY } from './read-text.ts'
 
 const page = readFileSync(new URL('../../docs/LIMITS.md', import.meta.url), 'utf8')
 

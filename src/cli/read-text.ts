@@ -1,12 +1,11 @@
 // Texts from files that people name: in one piece, or line by line where a file may be long.
 
-import { closeSync, openSync, readFileSync, readSync, type Stats, statSync } from 'node:fs'
+import { closeSync, openSync, type Stats, statSync } from 'node:fs'
 import { UsageError } from './exit.ts'
+import { bytesOf, chunksOf, LONGEST_TEXT, restOf, TooLong } from './read-bytes.ts'
 import { textOf, TextUnreadable } from './text.ts'
 
-/** In bytes. A text longer than half a gigabyte is more than Node can hold in one piece. */
-export const LONGEST_TEXT = 500_000_000
-/** Of what is read line by line. */
+/** In bytes, of what is read line by line. */
 export const LONGEST_HISTORY = 1_000_000_000
 
 /** @throws UsageError where there is no such file, or it holds no text */
@@ -16,9 +15,8 @@ export function readText(file: string): string {
 
 /** The same, for whoever cares how it was saved: a pipe can be read only once. */
 export function readWithBytes(file: string): { readonly text: string; readonly bytes: Buffer } {
-  refuseLonger(file, LONGEST_TEXT)
   return reading(file, () => {
-    const bytes = readFileSync(file)
+    const bytes = bytesOf(file)
     return { text: textOf(bytes), bytes }
   })
 }
@@ -32,32 +30,32 @@ export function statOf(path: string): Stats | undefined {
   }
 }
 
-function refuseLonger(file: string, most: number): void {
-  const { size = 0 } = statOf(file) ?? {}
-  const mega = (bytes: number): string => `${Math.ceil(bytes / 1_000_000).toLocaleString('en')} MB`
-  if (size > most) throw new UsageError(`${file}: ${mega(size)} long, expected at most ${mega(most)}`)
-}
-
-const CHUNK = 1 << 16
-
 /**
- * The lines of a text, and last what follows the last line end. UTF-8 is never in memory as a whole; any other file is left
- * to `readText`, which reads it or says what it is.
+ * The lines of a text, and last what follows the last line end. UTF-8 is never in memory as a whole; any other file is read
+ * as `readText` does, or it is said what it is.
  * @throws UsageError as `readText` does
  */
 export function* linesOf(file: string): Generator<string> {
-  refuseLonger(file, LONGEST_HISTORY)
   const open = reading(file, () => openSync(file, 'r'))
   try {
     const decoder = new TextDecoder('utf-8', { fatal: true })
-    const chunk = Buffer.alloc(CHUNK)
-    let rest = ''
-    for (let given = 0; ;) {
-      const size = reading(file, () => readSync(open, chunk))
-      if (size === 0) break
-      const text = decoded(decoder, chunk.subarray(0, size))
-      if (text === undefined) return yield* readText(file).split('\n').slice(given)
-      const lines = (rest + text).split('\n')
+    const chunks = chunksOf(open, LONGEST_HISTORY)
+    let [rest, given, read] = ['', 0, 0]
+    for (;;) {
+      const { done, value: chunk } = reading(file, () => chunks.next())
+      if (done === true) break
+      const text = decoded(decoder, chunk)
+      if (text === undefined) {
+        if (statOf(file)?.isFile() === true) return yield* readText(file).split('\n').slice(given)
+        // what was read of a pipe is gone
+        if (read > 0) throw new UsageError(`${file}: not UTF-8: line ${given + 1}, or one after it`)
+        return yield* reading(file, () => textOf(Buffer.concat([chunk, restOf(open)]))).split('\n')
+      }
+      read += chunk.length
+      const lines = text.split('\n') // not with the rest: a long line would be looked through again and again
+      if (rest.length + text.length > LONGEST_TEXT)
+        throw new UsageError(`${file}: line ${given + 1}: ${new TooLong(LONGEST_TEXT).message}`)
+      lines[0] = `${rest}${lines[0]}`
       rest = lines.pop() ?? ''
       given += lines.length
       yield* lines
@@ -81,7 +79,8 @@ function reading<T>(file: string, read: () => T): T {
   try {
     return read()
   } catch (cause) {
-    if (cause instanceof TextUnreadable) throw new UsageError(`${file}: ${cause.message}`, { cause })
+    if (cause instanceof TextUnreadable || cause instanceof TooLong)
+      throw new UsageError(`${file}: ${cause.message}`, { cause })
     const { code = String(cause) } = cause as NodeJS.ErrnoException
     throw new UsageError(`${file}: ${REASONS[code] ?? code}`, { cause })
   }

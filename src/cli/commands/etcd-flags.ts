@@ -2,10 +2,10 @@
 // Names are locksmithctl's. Each flag can come from the environment, where a password is seen by fewer than in a command.
 
 import { createPrivateKey, X509Certificate } from 'node:crypto'
-import { readFileSync } from 'node:fs'
 import { type Command, Option } from 'commander'
 import type { EtcdAccess, EtcdTls, EtcdUser } from '../../worlds/docker/etcd/access.ts'
 import { UsageError } from '../exit.ts'
+import { bytesOf } from '../read-bytes.ts'
 
 const DEFAULT_ENDPOINT = 'http://127.0.0.1:2379'
 const CLIENT_PORT = '2379'
@@ -120,7 +120,7 @@ function certificates(flag: string, file: string): { readonly pem: Buffer; reado
 
 function fileOf(flag: string, file: string): Buffer {
   try {
-    return readFileSync(file)
+    return bytesOf(file)
   } catch (error) {
     throw new UsageError(`--${flag}: ${(error as NodeJS.ErrnoException).message}`, { cause: error })
   }

@@ -1,11 +1,11 @@
 // What `seatrial fleetctl` does once its arguments are known: runs a verb on the live runner, against an endpoint. Names
 // come from a server and from files, so whatever is shown to people is made printable.
 
-import { readFileSync } from 'node:fs'
 import { CTL_EXIT, type CtlExit, type LocalFile, type Terminal } from '../../fleet/ctl/terminal.ts'
 import { perform, type Verb, type VerbOptions } from '../../fleet/ctl/verbs.ts'
 import { printable, printableLine } from '../../reporting/printable.ts'
 import { liveRunner } from '../../runtime/live.ts'
+import { bytesOf, TooLong } from '../read-bytes.ts'
 import { textOf, TextUnreadable } from '../text.ts'
 import { API_PORT, apiClient, apiEndpointOf, httpApi } from './fleetctl-http.ts'
 import { operatorRunner } from './operator-runner.ts'
@@ -46,9 +46,10 @@ const terminalOf = ({ write, err, watched }: FleetctlTerminal): Terminal => ({
 
 export function readLocalFile(path: string): LocalFile {
   try {
-    return { kind: 'text', text: textOf(readFileSync(path)) }
+    return { kind: 'text', text: textOf(bytesOf(path)) }
   } catch (error) {
     if (error instanceof TextUnreadable) return { kind: 'garbled', why: error.message }
+    if (error instanceof TooLong) return { kind: 'unreadable', why: error.message }
     const { code = String(error) } = error as NodeJS.ErrnoException
     if (['ENOENT', 'ENOTDIR', 'EISDIR'].includes(code)) return { kind: 'absent' }
     return { kind: 'unreadable', why: code === 'EACCES' ? 'may not be read' : code }

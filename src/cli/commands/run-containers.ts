@@ -1,6 +1,5 @@
 // `seatrial run --compose FILE [SCHEDULE]`: the services of a compose file on trial, once.
 
-import { readFileSync } from 'node:fs'
 import type { Command } from 'commander'
 import { faultScheduleOf, parseFaultSchedule } from '../../containers/trial/codec.ts'
 import { runTrial } from '../../containers/trial/conductor.ts'
@@ -44,9 +43,7 @@ export async function runContainersCommand(
 
 /** @param file the result of a run or a hunt on services */
 export async function replayContainers(file: string, options: RunContainersOptions): Promise<ExitCode> {
-  const { schedule, verdict, compose, workload } = await toldPlainly(file, () =>
-    replayableOf(readFileSync(file, 'utf8')),
-  )
+  const { schedule, verdict, compose, workload } = await toldPlainly(file, () => replayableOf(readText(file)))
   const is = await play(schedule, { ...options, compose, workload })
   const same = is === verdict ? `the same verdict as before (${is})` : `another verdict: was ${verdict}, is ${is}`
   if (options.json !== true) print(`${paint.dim('replay')}   ${same}`)

@@ -1,6 +1,6 @@
 // What `hunt --around` names: schedules, runs, and folders of either.
 
-import { readdirSync } from 'node:fs'
+import { readdirSync, realpathSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { printableLine } from '../../reporting/printable.ts'
 import { count } from '../../reporting/time-words.ts'
@@ -45,9 +45,12 @@ export const wordsOf = ({ schedules, platform }: Around): string =>
   `${count(schedules.length, 'schedule')}, on ${platform === undefined ? 'the reference' : printableLine(platform)}`
 
 /** Of a run the schedule that was run and the one that was drawn, and those of its other finds. */
-function schedulesAt(named: string): readonly string[] {
+function schedulesAt(named: string, seen = new Set<string>()): readonly string[] {
   const path = SCHEDULES.some((name) => named.endsWith(name)) ? named : runAt(named)
   if (statOf(path)?.isDirectory() !== true) return [path]
+  const place = realpathSync(path)
+  if (seen.has(place)) return [] // links may lead round in circles
+  seen.add(place)
   if (startsAs(join(path, 'result.json'), 'container-result')) {
     warn(`${paint.yellow('left out')} ${printableLine(path)}, which is a run of services`)
     return []
@@ -55,7 +58,7 @@ function schedulesAt(named: string): readonly string[] {
   const isRun = filesOfRunIn(path).length > 0
   return namesIn(path).flatMap((name) => {
     const below = join(path, name)
-    if (statOf(below)?.isDirectory() === true) return schedulesAt(below)
+    if (statOf(below)?.isDirectory() === true) return schedulesAt(below, seen)
     return (isRun ? SCHEDULES.includes(name) : /\.json$/i.test(name) || isYaml(name)) ? [below] : []
   })
 }
