@@ -123,7 +123,7 @@ function limitOf(view: View, together: readonly Outage[]): number {
 }
 
 function outagesOf(view: View): readonly Outage[] {
-  const servings = servingOf(view)
+  const servings = servingOf(view, (unit) => nameInfo(unit)?.kind === 'instance')
   const byMachine = spansBy(servings, ({ machine }) => machine)
   const byUnit = new Map(
     [...Map.groupBy(servings, ({ unit }) => unit)].map(([unit, its]) => [

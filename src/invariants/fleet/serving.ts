@@ -20,17 +20,21 @@ export interface Serving {
 
 type Word = EventOf<'unit.answers' | 'unit.silent'>
 
-/** In the order in which they began. */
-export const servingOf: (view: View) => readonly Serving[] = memoised((view) => {
+/**
+ * In the order in which they began.
+ * @param matters which units: a long history has many copies, and each judge asks for few of them
+ */
+export function servingOf(view: View, matters: (unit: string) => boolean): readonly Serving[] {
   const words = Map.groupBy(eventsAmong(view, 'unit.answers', 'unit.silent'), processOf)
   const spans = copiesOf(view).flatMap((copy) => {
     const { unit, machine, up } = copy
+    if (!matters(unit)) return []
     const until = endOf(copy)
     if (!canAnswer(view, unit)) return [{ unit, machine, hash: up.hash, from: up.at, until }]
     return answering(words.get(processOf(up)) ?? [], until).map((span) => ({ unit, machine, hash: up.hash, ...span }))
   })
   return spans.toSorted((a, b) => a.from - b.from)
-})
+}
 
 /** Whether the unit, or another instance of its template, has answered at all. */
 export const canAnswer = (view: View, unit: string): boolean => answerers(view).has(kindOfUnit(unit))

@@ -142,9 +142,15 @@ function steadyFrom(view: View, unit: Unit): number | undefined {
   const ran = ranFrom(view, unit)
   if (ran === undefined) return undefined
   if (!canAnswer(view, unit.name)) return isSilent(view, unit.name) ? undefined : ran
-  const answered = servingOf(view).find((serving) => serving.unit === unit.name)
+  const [answered] = answeringOf(view).get(unit.name) ?? []
   return answered && Math.max(ran, answered.from)
 }
+
+/** By unit. */
+const answeringOf = memoised((view) => {
+  const answering = servingOf(view, (unit) => canAnswer(view, unit))
+  return Map.groupBy(answering, ({ unit }) => unit)
+})
 
 /**
  * When the unit first ran properly. A daemon that exits by itself counts only if it stayed up longer than a start may take:
