@@ -2,7 +2,8 @@ import { expect, test } from '@jest/globals'
 import { seededBugs } from '../platforms/seeded-bugs/index.ts'
 import { huntToTheEnd } from './hunts.ts'
 
-test.each(['cas-left-out', 'released-at-start'])(
+// The last needs four steps: no plain story shows it.
+test.each(['cas-left-out', 'released-at-start', 'waits-ever-longer'])(
   'what three seeds find of %s ends in one schedule, byte for byte',
   (name) => {
     const { platform, caughtBy, pace, updates, withinRuns } = seededBugs.find((bug) => bug.platform.name === name)!

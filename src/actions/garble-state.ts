@@ -42,6 +42,7 @@ export const garbleStateAction: Action<GarbleState> = {
       : undefined,
   words: ({ unit, state }) => `a broken client sets the target state of ${unit} to ${JSON.stringify(state)}`,
   notApplicable: (_, topology) => noFleet(topology),
+  simpler: (step) => [{ ...step, state: '' }],
   *apply({ unit, state }) {
     const set = yield* setTargetState(unit, state as TargetState) // which it is not: that is the point
     if (set.kind !== 'ok') return { outcome: set.kind, detail: set.reason }

@@ -63,6 +63,18 @@ describe('minimise, of units', () => {
     ])
   })
 
+  test('of files that do the same harm the plainest is taken', () => {
+    const [some] = fc.sample(drawn, { seed: 3, numRuns: 1 })
+    const topology = { machines: cluster({ both: 1 }).machines.map((each) => ({ ...each, fleet: { metadata: {} } })) }
+    const file = '[Service]\nExecStart=/usr/bin/app --stop-ms 300\n'
+    const steps: Step[] = [{ when: { at: 0 }, do: 'submit-unit', machine: 'm0', unit: 'a.service', file }]
+    const fails = (each: Schedule): boolean =>
+      count(each, 'submit-unit') === 1 && /--stop-ms|--ignore-term/.test(JSON.stringify(each.steps))
+    expect(minimise({ ...some!, topology, steps }, fails, { keepTopology: false }).schedule.steps).toMatchObject([
+      { file: '[Service]\nExecStart=/usr/bin/app --ignore-term\n' },
+    ])
+  })
+
   test('are brought first, where steps that only passed the time can go then', () => {
     const [some] = fc.sample(drawn, { seed: 3, numRuns: 1 })
     const { machine } = some!.steps.find((step) => step.do === 'start-unit')!

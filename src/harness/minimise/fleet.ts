@@ -5,6 +5,7 @@ import { hasFleet, type MachineSpec } from '../../machine/topology.ts'
 import { notApplicable } from '../../schedule/kinds.ts'
 import type { Schedule, Step } from '../../schedule/schedule.ts'
 import { onPlainClusters } from './cluster.ts'
+import { CHANGED_FILE, ODD_FILES, PLAIN_FILE, plainerFiles, tiesTo } from './files.ts'
 import type { Search } from './search.ts'
 import { eachStep } from './steps.ts'
 
@@ -50,8 +51,6 @@ export function unitsFirst(search: Search): void {
   )
 }
 
-export const PLAIN_FILE = '[Service]\nExecStart=/usr/bin/app\n'
-
 /** The 2 of `a@2.service`. */
 const INSTANCE = /(?<=@)\w+(?=\.)/g
 
@@ -78,25 +77,13 @@ export function plainUnits(search: Search): void {
   )
 }
 
-const COMMANDS = /^ExecStart=.*\n/gm
-
-/**
- * With a program that is told nothing, or one thing less; with its last command alone; with no empty lines but between sections; with
- * the usual words for yes, for its own name and for another unit; with one unit less in a list.
- */
-function plainerFiles(file: string, unit: string): readonly string[] {
-  const last = file.match(COMMANDS)?.at(-1) ?? ''
-  const tidy = `${file.replaceAll(/\s*\n/g, '\n').trim().replaceAll('\n[', '\n\n[')}\n`
-  return [
-    file.replace(/^(ExecStart=\S+) .*$/m, '$1'),
-    ...[...last.matchAll(/ --[\w-]+(?: [^\s-]\S*)?/g)].map(([option]) => file.replace(option, '')),
-    file.replaceAll(COMMANDS, '').replace('[Service]\n', (section) => section + last),
-    tidy,
-    file.replaceAll('%p', unit.replace(/[@.].*/, '')),
-    file.replace(/^Global=.*$/m, 'Global=true'),
-    file.replace(/^(?:OnFailure|Requisite)=/m, 'Requires='),
-    ...[...file.matchAll(/(?<=^\w+=.*\.service) \S+\.service\b/gm)].map(([name]) => file.replace(name, '')),
-  ]
+/** A file that says one thing does what another did: of two programs that are slow to stop either will do. */
+export function otherFiles(search: Search): void {
+  eachStep(search, (step) => {
+    if (!bringsUnit(step)) return []
+    const others = [...new Set([...unitsIn(search.best), 'b.service'])].filter((unit) => unit !== step.unit)
+    return [CHANGED_FILE, ...ODD_FILES, ...others.flatMap(tiesTo)].map((file) => ({ ...step, file }))
+  })
 }
 
 /** The schedule with other names for its units, in their files too. */

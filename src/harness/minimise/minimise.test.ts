@@ -80,6 +80,38 @@ describe('minimise', () => {
     ])
   })
 
+  test('and what it holds calls up by is a round time', () => {
+    const drawn = alone([{ when: { at: 0 }, do: 'slow-link', machine: 'm0', delayMs: 834, forMs: 1_000 }])
+    const isSlow = ({ steps }: Schedule) => steps.some((step) => step.do === 'slow-link' && step.delayMs > 300)
+    expect(minimise(drawn, isSlow, { keepTopology: true }).schedule.steps).toMatchObject([{ delayMs: 1_000 }])
+  })
+
+  describe('with a first find', () => {
+    const times = (length: number, step: Step): Schedule => alone(Array.from({ length }, () => step))
+    const hang: Step = { when: { at: 0 }, do: 'hang', machine: 'm0', forMs: 1_000 }
+    const unlock: Step = { when: { at: 0 }, do: 'unlock', machine: 'm0' }
+    const endOf = (find: Schedule, unlocks: number, options = {}): readonly Step[] => {
+      const fails = (each: Schedule) => count(each, 'hang') >= 3 || count(each, 'unlock') >= unlocks
+      return minimise(find, fails, { keepTopology: false, firstFind: () => times(9, unlock), ...options }).schedule
+        .steps
+    }
+
+    test('finds that have nothing in common end where that one does', () => {
+      for (const step of [hang, unlock]) expect(endOf(times(5, step), 3)).toEqual([unlock, unlock, unlock])
+    })
+
+    test('unless they have fewer steps, or what is tried is somebody’s own', () => {
+      expect(endOf(times(5, hang), 4)).toEqual([hang, hang, hang])
+      for (const own of [{ keepTopology: true }, { keepFiles: true }])
+        expect(endOf(times(5, hang), 3, own)).toEqual([hang, hang, hang])
+    })
+
+    test('what was reached is not lost by a stop on the way', () => {
+      const stop = (smallest: Schedule) => count(smallest, 'unlock') > 0
+      expect(endOf(times(5, hang), 3, { stop })).toEqual([hang, hang, hang])
+    })
+  })
+
   test('drops two steps that can only go together, though another stands between them', () => {
     const kinds = ['cut', 'hang', 'unlock'] as const
     const drawn = fc.sample(scheduleArbitrary({ pace: 'quick', maxSteps: 20 }), { seed: 3, numRuns: 2_000 })

@@ -2,18 +2,33 @@
 // is simpler, and search.ts keeps the best. They come in stages, the cheap ones first: a stage has its turn only when those before it
 // get no further, since every trial costs less on what they have made smaller.
 //
+// Each find ends in the least schedule that is near where it began, and two finds of a bug seldom in the same. So the search begins once
+// more, from a failing schedule that does not depend on the find, and that end is taken unless it has more steps.
+//
 // The invariant is pinned, so that the search does not slip to another bug on the way.
 
 import type { Event } from '../../history/event.ts'
 import { type Schedule, scheduleSchema } from '../../schedule/schedule.ts'
 import { dropMachines, otherPlaces, plainCluster, plainMachines, plainTuning } from './cluster.ts'
-import { expectingAs, plainFleet, plainUnits, unitsFirst, withoutZones } from './fleet.ts'
+import { expectingAs, otherFiles, plainFleet, plainUnits, unitsFirst, withoutZones } from './fleet.ts'
 import { dropCauses, dropSkipped } from './history.ts'
 import { oneOrder, oneOutage, otherKindsThen, otherReleases, otherSeeds } from './neighbours.ts'
+import { isSimpler } from './order.ts'
 import { Search } from './search.ts'
-import { FEW_STEPS, oneFault, otherInstants, otherSteps, plainestStory, smallStories } from './stories.ts'
+import {
+  FEW_STEPS,
+  oneFault,
+  otherInstants,
+  otherSteps,
+  fewerAtOtherInstants,
+  ownStories,
+  plainestStory,
+  smallerStories,
+  storiesOfOne,
+  storiesOfTwo,
+} from './stories.ts'
 import { dropChunks, dropPairs, dropSingles, otherOrders, plainFields, plainKinds, plainPlaces } from './steps.ts'
-import { plainInstants, plainLengths } from './times.ts'
+import { plainDelays, plainInstants, plainLengths } from './times.ts'
 import { configuredAlready, plainChannels, plainVersions, withoutPromotions } from './updates.ts'
 import { plainWindows } from './windows.ts'
 
@@ -33,9 +48,14 @@ export interface MinimiseOptions {
   /** Stops there with the smallest found so far. */
   readonly maxRuns?: number
   /** Asked before each candidate: true stops there too. */
-  readonly stop?: () => boolean
+  readonly stop?: (smallest: Schedule) => boolean
   /** Of the schedule that failed last, at first of the one that is given. Absent: more candidates are needed, and get less far. */
   readonly history?: () => readonly Event[]
+  /**
+   * Another failing schedule with the bug of this one, the same however this one came about. It is shrunk too, and handed over unless
+   * it ends with more steps. Not asked where the cluster or the files are somebody's own.
+   */
+  readonly firstFind?: (smallest: Schedule) => Schedule | undefined
 }
 
 /**
@@ -52,23 +72,70 @@ export function minimise(
     maxRuns = 3_000,
     stop = () => false,
     history = () => [],
+    firstFind = () => undefined,
   }: MinimiseOptions,
 ): Minimised {
   const expecting = expectingAs(schedule)
-  const search = new Search(schedule, (candidate) => fails(expecting(candidate)), {
-    keepTopology,
-    leastMembers,
-    maxRuns,
-    stop,
-    history,
-  })
-  const fields = (each: Search): void => plainFields(each, keepFiles)
-  const ofCluster = (...passes: readonly Pass[]) => (keepTopology ? [] : passes)
-  const stages: readonly (readonly Pass[])[] = [
+  const options = { keepTopology, leastMembers, maxRuns, stop, history }
+  const own = new Search(schedule, (candidate) => fails(expecting(candidate)), options)
+  const stages = stagesFor(keepTopology, keepFiles)
+  const endOf = ({ best, runs }: Search): Minimised => ({ schedule: fieldsInOrder(expecting(best)), runs })
+
+  if (!keepTopology) plainestStory(own)
+  exhaust(own, stages)
+  if (keepTopology || own.spent) return endOf(own)
+  const common = keepFiles ? undefined : fromCommonBeginning(own, firstFind, stages)
+  if (common && isNoWorse(common, own)) return endOf(common)
+  ownStories(own, keepFiles)
+  exhaust(own, [...stages, ...SHORTENING, ...MEETING])
+  return endOf(own)
+}
+
+/** A search to its end that begins where that of any other find of the bug would; undefined: there is no such beginning. */
+function fromCommonBeginning(
+  own: Search,
+  firstFind: (smallest: Schedule) => Schedule | undefined,
+  stages: readonly Stage[],
+): Search | undefined {
+  let search = own.from(own.best)
+  if (!storiesOfOne(search)) {
+    // a drawn schedule tries a dozen things at once, and so shows a bug sooner than stories of two steps do
+    const first = own.spent ? undefined : firstFind(own.best)
+    if (first) search = own.from(first)
+    else if (!storiesOfTwo(search)) return undefined
+  }
+  exhaust(search, stages)
+  if (!search.spent) smallerStories(search)
+  exhaust(search, [...stages, ...SHORTENING])
+  return search
+}
+
+function isNoWorse(common: Search, own: Search): boolean {
+  if (common.best.steps.length > own.best.steps.length) return false
+  return !common.spent || isSimpler(common.best, own.best) // cut short, it has ended where no other would
+}
+
+type Pass = (search: Search) => unknown
+type Stage = readonly Pass[]
+
+/** Until no stage gets any further. */
+function exhaust(search: Search, stages: readonly Stage[]): void {
+  const getsFurther = (stage: Stage): boolean => {
+    const before = search.best
+    for (const pass of stage) if (!search.spent) pass(search)
+    return search.best !== before
+  }
+  while (stages.some(getsFurther));
+}
+
+function stagesFor(keepTopology: boolean, keepFiles: boolean): readonly Stage[] {
+  const ofCluster = (...passes: Stage) => (keepTopology ? [] : passes)
+  const ofFiles = (...passes: Stage) => (keepFiles ? [] : ofCluster(...passes))
+  return [
     [
       dropSkipped,
       dropChunks,
-      (each) => each.trySeeds(),
+      (search) => search.trySeeds(),
       ...ofCluster(withoutPromotions, plainFleet, plainChannels, plainWindows, plainCluster, plainTuning),
     ],
     [
@@ -76,37 +143,32 @@ export function minimise(
       dropSingles,
       ...ofCluster(configuredAlready, dropMachines, plainMachines),
       plainVersions,
-      ...(keepFiles ? [] : ofCluster(withoutZones, plainUnits)),
-      fields,
+      ...ofFiles(withoutZones, plainUnits),
+      (search) => plainFields(search, keepFiles),
       plainInstants,
       plainLengths,
+      plainDelays,
       plainKinds,
       plainPlaces,
     ],
-    [dropCauses, oneOrder, otherOrders, dropPairs, ...ofCluster(otherPlaces)],
+    [dropCauses, oneOrder, otherOrders, dropPairs, ...ofCluster(otherPlaces), ...ofFiles(otherFiles)],
   ]
-  const getsFurther = (stage: readonly Pass[]): boolean => {
-    const before = search.best
-    for (const pass of stage) if (!search.spent) pass(search)
-    return search.best !== before
-  }
-  if (!keepTopology) plainestStory(search)
-  while (stages.some(getsFurther));
-  if (!keepTopology && !search.spent) {
-    smallStories(search, keepFiles)
-    const near = [otherReleases, oneOutage, otherKindsThen, otherSeeds].map((pass) => whereFew(pass, 2 * FEW_STEPS))
-    const last = [...near, oneFault, whereFew(otherInstants), whereFew(otherSteps)].map((pass) => [pass])
-    while ([...stages, ...last].some(getsFurther));
-  }
-  return { schedule: fieldsInOrder(expecting(search.best)), runs: search.runs }
 }
-
-type Pass = (search: Search) => unknown
 
 const whereFew =
   (pass: Pass, most = FEW_STEPS): Pass =>
   (search) =>
     search.best.steps.length <= most && pass(search)
+
+/** Changes of two things at once. They cost many runs, so each is a stage. */
+const SHORTENING: readonly Stage[] = [
+  ...[otherReleases, oneOutage, otherKindsThen, otherSeeds].map((pass) => [whereFew(pass, 2 * FEW_STEPS)]),
+  [oneFault],
+  [whereFew(fewerAtOtherInstants)],
+]
+
+/** These seldom make a find shorter. They let finds meet that have no beginning in common. */
+const MEETING: readonly Stage[] = [[whereFew(otherInstants)], [whereFew(otherSteps)]]
 
 /** What is read has its fields in the schema's order, whatever order the passes left. */
 const fieldsInOrder = (schedule: Schedule): Schedule => scheduleSchema.safeParse(schedule).data ?? schedule

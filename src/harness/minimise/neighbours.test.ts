@@ -5,7 +5,8 @@ import { QUICK, QUICK_UPDATES } from '../../machine/tuning.ts'
 import { cluster } from '../../schedule/arbitrary.ts'
 import { fleetTimes } from '../../schedule/fleet-arbitrary.ts'
 import type { Schedule, Step } from '../../schedule/schedule.ts'
-import { bringsUnit, PLAIN_FILE } from './fleet.ts'
+import { PLAIN_FILE } from './files.ts'
+import { bringsUnit } from './fleet.ts'
 import { minimise } from './minimise.ts'
 
 const BARE = { seatrial: 'schedule', version: 1, seed: 0 } as const

@@ -16,32 +16,40 @@ export interface SearchOptions {
   /** No cluster with fewer members will do. */
   readonly leastMembers: number
   readonly maxRuns: number
-  readonly stop: () => boolean
+  readonly stop: (best: Schedule) => boolean
   readonly history: () => readonly Event[]
 }
 
 export class Search {
   best: Schedule
-  runs = 0
+  /** Of the best schedule; empty where the caller does not tell. */
+  history: readonly Event[]
   #isNormal = false
   readonly #fails: (candidate: Schedule) => boolean
   readonly #options: SearchOptions
-  /** What did not fail is not run again. */
-  readonly #passed = new Set<string>()
+  /** How many were run, and those that did not fail: they are not run again. */
+  #tried = { runs: 0, passed: new Set<string>() }
 
   constructor(schedule: Schedule, fails: (candidate: Schedule) => boolean, options: SearchOptions) {
     this.best = schedule
+    this.history = options.history()
     this.#fails = fails
     this.#options = options
   }
 
-  /** Of the best schedule; empty where the caller does not tell. */
-  get history(): readonly Event[] {
-    return this.#options.history()
+  /** A search that begins with another schedule, which has just failed. The two have their runs in common. */
+  from(schedule: Schedule): Search {
+    const other = new Search(schedule, this.#fails, this.#options)
+    other.#tried = this.#tried
+    return other
+  }
+
+  get runs(): number {
+    return this.#tried.runs
   }
 
   get spent(): boolean {
-    return this.runs >= this.#options.maxRuns || this.#options.stop()
+    return this.runs >= this.#options.maxRuns || this.#options.stop(this.best)
   }
 
   /**
@@ -64,11 +72,16 @@ export class Search {
 
   #takeIfFails(candidate: Schedule): boolean {
     const text = textOf(candidate)
-    if (this.#passed.has(text) || this.spent || this.#hasTooFewMembers(candidate) || !isValid(candidate)) return false
-    this.runs++
-    if (this.#fails(candidate)) this.best = candidate
-    else this.#passed.add(text)
-    return this.best === candidate
+    const { passed } = this.#tried
+    if (passed.has(text) || this.spent || this.#hasTooFewMembers(candidate) || !isValid(candidate)) return false
+    this.#tried.runs++
+    if (!this.#fails(candidate)) {
+      passed.add(text)
+      return false
+    }
+    this.best = candidate
+    this.history = this.#options.history()
+    return true
   }
 
   /** Takes the simplest of them that fails, if it is simpler. No more than so many are looked at. */

@@ -3,10 +3,12 @@
 // bug meet. They are made from what steps can do, and from nothing that is known of any bug.
 
 import { LADDER } from '../../actions/versions.ts'
+import type { MachineSpec } from '../../machine/topology.ts'
 import { isFault, notApplicable, plainSteps } from '../../schedule/kinds.ts'
 import type { Operation, Schedule, Step, TriggerEvent, When } from '../../schedule/schedule.ts'
 import { onPlainClusters, quickFor } from './cluster.ts'
-import { bringsUnit, PLAIN_FILE } from './fleet.ts'
+import { CHANGED_FILE, ODD_FILES, PLAIN_FILE, tiesTo } from './files.ts'
+import { bringsUnit } from './fleet.ts'
 import type { Search } from './search.ts'
 
 export const MOST_MACHINES = 3
@@ -47,30 +49,70 @@ export function plainestStory(search: Search): void {
   search.startOver(bareReboots(search.best), mostRuns(search.best))
 }
 
-/** The plainest thing to ask of the cluster, alone or with one thing that happens on its way. */
-export function smallStories(search: Search, keepFiles: boolean): void {
+/** All that the plain stories know of a find: whether it has units or updates. */
+function settingOf({ startsAt: _, topology, ...others }: Schedule): Schedule {
+  const machines = topology.machines.map(({ id, roles, group, channel, fleet }): MachineSpec => ({
+    ...{ id, roles, group, strategy: 'etcd-lock' },
+    ...(channel !== undefined && { channel: 'alpha' }),
+    ...(fleet && { fleet }),
+  }))
+  return { ...others, topology: { machines } }
+}
+
+/** The plainest things to ask of a cluster. True: the search goes on from one of them. */
+export function storiesOfOne(search: Search): boolean {
+  const setting = settingOf(search.best)
+  const stories = told(setting, (each) => [...alone(openingOf(each)), ...oddUnits(openingOf(each))])
+  return search.startOver([...bareReboots(setting), ...stories], mostRuns(setting))
+}
+
+/** The same with one thing that happens on their way. Absent `isWorthARun`: each is. */
+export function storiesOfTwo(search: Search, isWorthARun: (story: Schedule) => boolean = () => true): boolean {
+  const setting = settingOf(search.best)
+  const pairs = setting.tuning.fleet ? told(setting, twoUnits) : []
+  const stories = told(setting, (each) => followed(openingOf(each), each))
+  const most = mostRuns(setting)
+  return search.startOver(pairs.filter(isWorthARun), most / 2) || search.startOver(stories.filter(isWorthARun), most)
+}
+
+/** Those with fewer steps or machines than the find has. */
+export function smallerStories(search: Search): void {
+  const { steps, topology } = search.best
+  if (steps.length === 2) storiesOfTwo(search, (story) => story.topology.machines.length < topology.machines.length)
+  else if (steps.length > 2 && !storiesOfTwo(search)) ownStories(search, false)
+}
+
+/** Both kinds with the find's first unit, and on machines that have its hours. */
+export function ownStories(search: Search, keepFiles: boolean): void {
   const { best } = search
   if (keepFiles && best.tuning.fleet && !best.steps.some(bringsUnit)) return
-  const withSteps = (stepsIn: (setting: Schedule) => readonly (readonly Step[])[]): readonly Schedule[] =>
-    onSmallClusters({ ...best, steps: [] }).flatMap((setting) =>
-      stepsIn(setting).map((steps) => ({ ...setting, steps })),
-    )
-  const short = [
-    ...bareReboots(best),
-    ...withSteps((setting) => {
-      const opening = openingOf(setting, keepFiles ? best.steps : [])
-      return [[], ...[opening, { ...opening, when: LATER }, ...failing(opening)].map((step) => [step])]
-    }),
-  ]
+  const short = [...bareReboots(best), ...told(best, (setting) => alone(openingOf(setting, best.steps)))]
   if (search.startOver(short, mostRuns(best)) || best.steps.length < 2) return
-  const hasTwoFiles = !keepFiles && best.steps.filter(bringsUnit).length > 1
-  if (hasTwoFiles && search.startOver(withSteps(twoUnits), mostRuns(best) / 2)) return
-  const stories = withSteps((setting) => {
-    const opening = openingOf(setting, best.steps)
-    return [...anyStep({ ...setting, steps: [opening] }), ...another(opening)].map((next) => [opening, next])
-  })
-  search.startOver(stories, mostRuns(best))
+  search.startOver(
+    told(best, (setting) => followed(openingOf(setting, best.steps), setting)),
+    mostRuns(best),
+  )
 }
+
+type Story = readonly Step[]
+
+/** Each story on each small cluster. */
+const told = (schedule: Schedule, storiesIn: (setting: Schedule) => readonly Story[]): readonly Schedule[] =>
+  onSmallClusters({ ...schedule, steps: [] }).flatMap((setting) =>
+    storiesIn(setting).map((steps) => ({ ...setting, steps })),
+  )
+
+/** Nothing at all, or the opening: at once, later, or as a release that fails. */
+const alone = (opening: Step): readonly Story[] => [
+  [],
+  ...[opening, { ...opening, when: LATER }, ...failing(opening)].map((step) => [step]),
+]
+
+const oddUnits = (opening: Step): readonly Story[] =>
+  bringsUnit(opening) ? [...ODD_FILES, ...tiesTo('b.service')].map((file) => [{ ...opening, file }]) : []
+
+const followed = (opening: Step, setting: Schedule): readonly Story[] =>
+  [...anyStep({ ...setting, steps: [opening] }), ...another(opening)].map((next) => [opening, next])
 
 /** A unit, a release or a reboot: the first that these steps have, or a plain one. */
 function openingOf({ topology, tuning }: Schedule, steps: readonly Step[] = []): Step {
@@ -91,47 +133,46 @@ function another(first: Step): readonly Step[] {
   return first.do === 'start-unit' ? instants.map((when) => ({ ...first, when, unit: 'b.service' })) : []
 }
 
-/** How one unit speaks of another. */
-const TIES = [
-  (other: string) => `[Unit]\nRequires=${other}\n\n${PLAIN_FILE}`,
-  ...['Conflicts', 'MachineOf', 'Replaces'].map(
-    (option) => (other: string) => `${PLAIN_FILE}\n[X-Fleet]\n${option}=${other}\n`,
-  ),
-]
-
 /** Two units of which one speaks of the other, or one that is given another file. */
-function twoUnits(setting: Schedule): readonly (readonly Step[])[] {
+function twoUnits(setting: Schedule): readonly Story[] {
   const machine = setting.topology.machines[0]?.id ?? ''
   const start = (when: When, unit: string, file: string): Step => ({ when, do: 'start-unit', machine, unit, file })
   const [a, b] = ['a.service', 'b.service']
   return [AT_ONCE, LATER].flatMap((when) => [
-    [start(AT_ONCE, a, PLAIN_FILE), start(when, a, `${PLAIN_FILE}Nice=1\n`)],
-    ...TIES.flatMap((tie) => [
-      [start(AT_ONCE, a, PLAIN_FILE), start(when, b, tie(a))],
-      [start(AT_ONCE, a, tie(b)), start(when, b, PLAIN_FILE)],
-    ]),
+    [start(AT_ONCE, a, PLAIN_FILE), start(when, a, CHANGED_FILE)],
+    ...tiesTo(a).map((file) => [start(AT_ONCE, a, PLAIN_FILE), start(when, b, file)]),
+    ...tiesTo(b).map((file) => [start(AT_ONCE, a, file), start(when, b, PLAIN_FILE)]),
   ])
 }
 
-/** The find's own steps, or all but one, at other instants and on a small cluster. */
+/** All of the find's steps but one, at other instants and on a small cluster. */
+export function fewerAtOtherInstants(search: Search): void {
+  tryTimings(
+    search,
+    timingsOf(search.best.steps).flatMap((steps) => steps.map((_, index) => steps.toSpliced(index, 1))),
+  )
+}
+
+/** The same with all of them. */
 export function otherInstants(search: Search): void {
-  const { best } = search
-  const timings = best.steps.reduce<readonly (readonly Step[])[]>(
-    (before, step) => {
-      const instants = [AT_ONCE, NEXT, LATER, step.when]
-      return before.flatMap((steps) => instants.map((when) => [...steps, { ...step, when }]))
-    },
+  tryTimings(search, timingsOf(search.best.steps))
+}
+
+const timingsOf = (story: Story): readonly Story[] =>
+  story.reduce<readonly Story[]>(
+    (before, step) =>
+      before.flatMap((steps) => [AT_ONCE, NEXT, LATER, step.when].map((when) => [...steps, { ...step, when }])),
     [[]],
   )
-  const distinct = (all: typeof timings) => [...new Map(all.map((steps) => [JSON.stringify(steps), steps])).values()]
-  const shorter = timings.flatMap((steps) => steps.map((_, index) => steps.toSpliced(index, 1)))
-  ;[shorter, timings].some((all) => {
-    const begun = distinct(all).filter((steps) => steps.some(({ when }) => 'at' in when && when.at === 0))
-    return search.trySimplest(
-      begun.flatMap((steps) => onSmallClusters({ ...best, steps })),
-      mostRuns(best),
-    )
-  })
+
+function tryTimings(search: Search, timings: readonly Story[]): void {
+  const { best } = search
+  const distinct = [...new Map(timings.map((steps) => [JSON.stringify(steps), steps])).values()]
+  const begun = distinct.filter((steps) => steps.some(({ when }) => 'at' in when && when.at === 0))
+  search.trySimplest(
+    begun.flatMap((steps) => onSmallClusters({ ...best, steps })),
+    mostRuns(best),
+  )
 }
 
 /** The find with another step in the place of one of its own, on its own cluster or on a small one. */

@@ -53,6 +53,17 @@ export function plainLengths(search: Search): void {
   })
 }
 
+/** By how much a fault holds calls up, or whatever other time a step has, goes down the same ladder. */
+export function plainDelays(search: Search): void {
+  eachStep(search, (step) =>
+    Object.entries(step).flatMap(([field, ms]) =>
+      field.endsWith('Ms') && field !== 'forMs' && typeof ms === 'number'
+        ? near(ms).map((other) => ({ ...step, [field]: other }))
+        : [],
+    ),
+  )
+}
+
 /** Round times up to twice this one, then those that are just round enough. */
 function near(value: number): readonly number[] {
   const just = [1_000, 500, 100, 50, 10].flatMap((unit) => around(value, unit))
