@@ -26,14 +26,41 @@ export type OperationKind =
 export abstract class Operation<Answer> {
   abstract readonly kind: OperationKind;
 
-  *[Symbol.iterator](): Generator<Operation<unknown>, Answer, unknown> {
-    try {
-      return (yield this) as Answer // the only cast: a runner answers each kind with that kind's answer
-    } catch (error) {
-      if (error instanceof Runaway) error.standsHere()
-      throw error
-    }
+  [Symbol.iterator](): Generator<Operation<unknown>, Answer, unknown> {
+    return new Asking(this)
   }
+}
+
+/** The program that yields one operation and returns its answer. Written out, since a generator takes half as long again. */
+class Asking<Answer> implements Program<Answer> {
+  /** Undefined: it was yielded. */
+  #operation: Operation<Answer> | undefined
+
+  constructor(operation: Operation<Answer>) {
+    this.#operation = operation
+  }
+
+  next(answer?: unknown): IteratorResult<Operation<unknown>, Answer> {
+    const operation = this.#operation
+    if (operation === undefined) return this.return(answer as Answer) // the only cast: a runner answers each kind with that kind's answer
+    this.#operation = undefined
+    return { value: operation, done: false }
+  }
+
+  return(value: Answer): IteratorResult<Operation<unknown>, Answer> {
+    return { value, done: true }
+  }
+
+  throw(error: unknown): never {
+    if (error instanceof Runaway) error.standsHere()
+    throw error
+  }
+
+  [Symbol.iterator](): this {
+    return this
+  }
+
+  [Symbol.dispose](): void {}
 }
 
 /** How an answer from outside came back. `fail`: it did not happen. `unknown`: it may have happened, or still may. */
