@@ -34,9 +34,20 @@ export class Batches {
 
   /** @param index from 0 */
   at(index: number): readonly Schedule[] {
+    return fc.sample(this.#arbitrary, { seed: this.#seedOf(index), numRuns: BATCH })
+  }
+
+  /** The same schedules, each drawn when it is asked for: many hunts end with one of their first. */
+  *oneByOne(index: number): Generator<Schedule, void, void> {
+    const seed = this.#seedOf(index)
+    for (let place = 0; place < BATCH; place++)
+      yield* fc.sample(this.#arbitrary, { seed, path: `${place}`, numRuns: 1 })
+  }
+
+  #seedOf(index: number): number {
     if (index < this.#next) throw new RangeError(`batch ${index} is past, ${this.#next} is next`)
     while (this.#next++ < index) this.#seeds.next()
-    return fc.sample(this.#arbitrary, { seed: this.#seeds.next() | 0, numRuns: BATCH })
+    return this.#seeds.next() | 0
   }
 }
 
@@ -46,7 +57,7 @@ export function* drawn(
   seed: number,
 ): Generator<Schedule, void, void> {
   const batches = new Batches(options, seed)
-  yield* plainFirst ? withPlainestFirst(batches.at(0)) : batches.at(0)
+  yield* plainFirst ? withPlainestFirst(batches.at(0)) : batches.oneByOne(0)
   for (let index = 1; ; index++) yield* batches.at(index)
 }
 
