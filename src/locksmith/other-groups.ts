@@ -6,7 +6,7 @@ import { Mailbox } from '../runtime/mailbox.ts'
 import { now, type Program, receiveUntil, record, sleep } from '../runtime/operation.ts'
 import { nextLook, prefixEnd, range } from '../store/contract.ts'
 import { release } from './lock.ts'
-import { decodeIfSound, groupOfKey, ROOT } from './semaphore.ts'
+import { groupOfKey, lists, ROOT } from './semaphore.ts'
 
 interface Member {
   readonly machine: MachineId
@@ -53,4 +53,4 @@ function* giveBackElsewhere(member: Member): Program<boolean> {
 }
 
 const holdsElsewhere = ({ group, machine }: Member, key: string, value: string | undefined): boolean =>
-  value !== undefined && groupOfKey(key) !== group && decodeIfSound(value)?.holders.includes(machine) === true
+  value !== undefined && lists(value, machine) === true && groupOfKey(key) !== group

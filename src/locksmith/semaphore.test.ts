@@ -7,6 +7,7 @@ import {
   encode,
   FRESH,
   groupOfKey,
+  lists,
   released,
   resized,
   type Semaphore,
@@ -137,4 +138,10 @@ describe('semaphore', () => {
     'x/semaphore',
     'coreos.com/updateengine/rebootlock/groups/a/b/semaphore',
   ])('%p is no key of a semaphore', (key) => expect(groupOfKey(key)).toBeUndefined())
+})
+
+test('whom a document lists does not depend on what a reader does with its own copy', () => {
+  const document = encode({ free: 0, max: 1, holders: ['m0'] })
+  Object.assign(decode(document).holders, ['m1'])
+  expect([lists(document, 'm0'), lists(document, 'm1'), lists('{', 'm0')]).toEqual([true, false, undefined])
 })

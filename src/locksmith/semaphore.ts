@@ -6,6 +6,7 @@
 // (coreos/locksmith #58), and a document that contradicts itself is refused, not trusted.
 
 import type { MachineId } from '../history/event.ts'
+import { remembered } from '../runtime/remembered.ts'
 
 export interface Semaphore {
   /** Free slots. Negative after `max` was set below the number of holders: nobody is evicted, nobody gets in. */
@@ -68,12 +69,13 @@ export function semaphoreKey(group: string): string {
 export const ROOT = 'coreos.com/updateengine/rebootlock/'
 
 /** The group whose document lives at this key; undefined for any other key. */
-export function groupOfKey(key: string): string | undefined {
+export const groupOfKey = (key: string): string | undefined => (key.startsWith(ROOT) ? groupBelowRoot(key) : undefined)
+
+const groupBelowRoot = remembered((key): string | undefined => {
   if (key === `${ROOT}semaphore`) return ''
-  const match = /^groups\/([^/]+)\/semaphore$/.exec(key.startsWith(ROOT) ? key.slice(ROOT.length) : '')
-  const name = match?.[1]
+  const name = /^groups\/([^/]+)\/semaphore$/.exec(key.slice(ROOT.length))?.[1]
   return name === undefined || !/[%+]/.test(name) ? name : decodeURIComponent(name.replaceAll('+', '%20'))
-}
+})
 
 export function encode(semaphore: Semaphore): string {
   return JSON.stringify({ semaphore: semaphore.free, max: semaphore.max, holders: semaphore.holders })
@@ -96,13 +98,19 @@ const LATELY = 64
  * @throws SemaphoreCorrupt
  */
 export function decode(document: string): Semaphore {
+  const { free, max, holders } = shared(document)
+  return { free, max, holders: [...holders] } // a platform on trial may do what it likes with its own
+}
+
+/** Not to be handed out. */
+function shared(document: string): Semaphore {
   let semaphore = read.get(document)
   if (semaphore === undefined) {
     semaphore = parse(document)
     if (read.size === LATELY) read.clear()
     read.set(document, semaphore)
   }
-  return { ...semaphore, holders: [...semaphore.holders] } // a platform on trial may do what it likes with its own
+  return semaphore
 }
 
 function parse(document: string): Semaphore {
@@ -122,9 +130,11 @@ function parse(document: string): Semaphore {
   ) {
     throw new SemaphoreCorrupt(document, 'has fields of the wrong type')
   }
-  if (new Set(list).size !== list.length) throw new SemaphoreCorrupt(document, 'lists a holder twice')
+  const sorted = list.toSorted(byBytes)
+  if (sorted.some((holder, place) => holder === sorted[place + 1]))
+    throw new SemaphoreCorrupt(document, 'lists a holder twice')
   if ((free as number) + list.length !== max) throw new SemaphoreCorrupt(document, 'does not add up')
-  return { free: free as number, max: max as number, holders: list.toSorted(byBytes) }
+  return { free: free as number, max: max as number, holders: sorted }
 }
 
 /** The same, where a damaged document is as good as none: undefined. */
@@ -137,18 +147,27 @@ export function decodeIfSound(document: string): Semaphore | undefined {
   }
 }
 
+/** Whether the document lists the machine as a holder; undefined: it is damaged. Idle machines ask little else. */
+export function lists(document: string, machine: MachineId): boolean | undefined {
+  try {
+    return isHolder(shared(document), machine)
+  } catch (error) {
+    if (error instanceof SemaphoreCorrupt) return undefined
+    throw error
+  }
+}
+
 /** Whether the machine holds a slot by this document, or may once an operator has mended it; undefined: there is none. */
 export const mayHold = (document: string | undefined, machine: MachineId): boolean =>
-  document !== undefined && decodeIfSound(document)?.holders.includes(machine) !== false
+  document !== undefined && lists(document, machine) !== false
 
 /** By code point, which is the order of the UTF-8 bytes that Go sorts by. */
 function byBytes(a: string, b: string): number {
-  const [left, right] = [[...a], [...b]]
-  for (let i = 0; i < left.length && i < right.length; i++) {
-    const difference = (left[i] as string).codePointAt(0)! - (right[i] as string).codePointAt(0)!
+  for (let i = 0; i < a.length && i < b.length; i++) {
+    const difference = a.codePointAt(i)! - b.codePointAt(i)!
     if (difference !== 0) return difference
   }
-  return left.length - right.length
+  return a.length - b.length
 }
 
 /** Go's url.QueryEscape: what encodeURIComponent leaves alone and Go does not is escaped too, and a space becomes `+`. */

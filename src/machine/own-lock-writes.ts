@@ -131,6 +131,7 @@ export class OwnLockWrites {
     if (request.kind === 'put') return this.#writeOf(request, [], true)
     if (request.kind !== 'txn') return []
     const { compares, then, otherwise } = request
+    if (!then.some(putsSemaphore) && !otherwise.some(putsSemaphore)) return []
     return [
       ...then.flatMap((each) => this.#writeOf(each, compares, true)),
       ...otherwise.flatMap((each) => this.#writeOf(each, [], false)),
@@ -171,6 +172,8 @@ export class OwnLockWrites {
     }
   }
 }
+
+const putsSemaphore = ({ kind, key }: Txn['then'][number]): boolean => kind === 'put' && groupOfKey(key) !== undefined
 
 /** Whether it may write a semaphore, or start what may, or say that one is written. */
 const isOfLocks = (operation: Operation<unknown>): boolean =>

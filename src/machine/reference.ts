@@ -57,9 +57,6 @@ export function locksmithConfig(context: MachineContext): LocksmithConfig {
   const { spec, tuning, startsAt } = context
   const window = windowOf(spec)
   return {
-    ...(window ? { window } : {}),
-    ...(spec.soakMs !== undefined && { soakMs: spec.soakMs }),
-    ...(spec.after !== undefined && { isItsTurn: () => isItsTurn(context) }),
     startsAt,
     soak: context.soak,
     underway: context.underway,
@@ -70,6 +67,9 @@ export function locksmithConfig(context: MachineContext): LocksmithConfig {
     backoffMaxMs: tuning.lockBackoffMaxMs,
     freshMs: tuning.callTimeoutMs,
     reconcileMs: tuning.reconcileMs,
+    ...(window ? { window } : {}),
+    ...(spec.soakMs !== undefined && { soakMs: spec.soakMs }),
+    ...(spec.after !== undefined && { isItsTurn: () => isItsTurn(context) }),
   }
 }
 

@@ -23,7 +23,6 @@ import { DelegatedLeases } from './delegated-leases.ts'
 import type { DeadlinesByDelay } from './deadlines.ts'
 import { Election } from './election.ts'
 import { Leases } from './leases.ts'
-import { nextLookAt } from './looks.ts'
 import { Maintenance } from './maintenance.ts'
 import { type Health, Member } from './member.ts'
 import { Races } from './races.ts'
@@ -235,7 +234,7 @@ export class SimCluster {
       server: this.#server,
       watches: this.#watches,
       delegated: this.delegated,
-      looks: (request) => nextLookAt(request, this.#timers, this.#replication.mvcc),
+      looks: (request) => this.#replication.looks.nextAt(request, this.#timers),
       find: (name) => this.#members.find((member) => member.name === name),
     })
   }

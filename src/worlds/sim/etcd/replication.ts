@@ -14,6 +14,7 @@ import type { StoreCall } from './call.ts'
 import { type Command, type Entry, execute } from './command.ts'
 import type { ClusterObserver } from './cluster.ts'
 import type { Leases } from './leases.ts'
+import { Looks } from './looks.ts'
 import type { Member } from './member.ts'
 import { Quota } from './quota.ts'
 import { newsOf } from './watch-messages.ts'
@@ -26,6 +27,7 @@ interface Confirmation {
 
 export class Replication {
   readonly mvcc = new Mvcc()
+  readonly looks = new Looks(this.mvcc)
   readonly quota = new Quota()
   leader: Member | undefined
   term = 0
