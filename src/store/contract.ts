@@ -226,8 +226,10 @@ export const remove = (request: Omit<Delete, 'kind'>, options: CallOptions = {})
   call({ kind: 'delete', ...request }, options)
 
 /** Evaluates the compares and runs one of the two lists of operations, all at one revision. */
-export const txn = (request: Omit<Txn, 'kind'>, options: CallOptions = {}): StoreCall<TxnAnswer> =>
-  call({ kind: 'txn', ...request }, options)
+export const txn = (
+  { compares, then, otherwise }: Omit<Txn, 'kind'>,
+  options: CallOptions = {},
+): StoreCall<TxnAnswer> => call({ kind: 'txn', compares, then, otherwise }, options)
 
 /**
  * Forgets what was before `revision`: reads of older revisions fail as compacted, watches of them are made and then end

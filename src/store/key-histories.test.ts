@@ -26,3 +26,18 @@ test('a range has the keys that lie in it, in order, however many there are', ()
     { seed: 1, numRuns: 50 },
   )
 })
+
+test('keys are in the order of their bytes, also where that of texts is another', () => {
+  const keys = ['a', '\ud7ff', '\ue000', '\uffff', '\u{10000}']
+  const histories = new KeyHistories()
+  for (const key of keys.toSorted()) {
+    histories.add(key, {
+      kind: 'put',
+      revision: 1,
+      kv: { key, value: '', createRevision: 1, modRevision: 1, version: 1 },
+    })
+  }
+  for (const [place, from] of keys.entries()) {
+    expect(histories.select(from, OPEN_END, 1).map(({ key }) => key)).toEqual(keys.slice(place))
+  }
+})

@@ -2,7 +2,7 @@
 // each of them reads all: so the keys are in pieces, and a new one moves few others.
 
 import type { KeyValue, WatchEvent } from './contract.ts'
-import { compareKeys, OPEN_END } from './keys.ts'
+import { compareKeys, OPEN_END, sortsAsText } from './keys.ts'
 
 /** Oldest first. Never empty. */
 type History = WatchEvent[]
@@ -74,10 +74,12 @@ export class KeyHistories {
 
 /** Where a key is, or would be, in the order. */
 function placeOf(keys: readonly string[], key: string): number {
+  const asText = sortsAsText(key)
   let [low, high] = [0, keys.length]
   while (low < high) {
     const middle = (low + high) >> 1
-    if (compareKeys(keys[middle] as string, key) < 0) low = middle + 1
+    const other = keys[middle] as string
+    if (asText ? other < key : compareKeys(other, key) < 0) low = middle + 1
     else high = middle
   }
   return low

@@ -22,6 +22,11 @@ export function compareKeys(a: string, b: string): number {
   return a.length - b.length
 }
 
+const FROM_SURROGATES_ON = /[\ud800-\uffff]/
+
+/** Whether `<` orders the key against any other as `compareKeys` does, which takes longer. That is so for nearly all keys. */
+export const sortsAsText = (key: string): boolean => !FROM_SURROGATES_ON.test(key)
+
 /** Whether a key lies in a range as ranges, deletes and watches write it. */
 export function inRange(key: string, from: string, rangeEnd: string | undefined): boolean {
   if (isOneKey(rangeEnd)) return key === from

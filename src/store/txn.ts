@@ -43,17 +43,17 @@ export function holds(compare: Compare, kv: KeyValue | undefined): boolean {
  */
 function disjoint(operations: Txn['then']): boolean {
   if (operations.length < 2) return true
-  return operations.every(
-    (operation, i) =>
-      operation.kind !== 'put' ||
-      operations.every(
-        (other, j) =>
-          other.kind === 'range' ||
-          i === j ||
-          (other.kind === 'delete' && other.rangeEnd === OPEN_END) ||
-          !inRange(operation.key, other.key, other.kind === 'delete' ? other.rangeEnd : undefined),
-      ),
-  )
+  const written = new Set<string>()
+  for (const { kind, key } of operations) {
+    if (kind !== 'put') continue
+    if (written.has(key)) return false
+    written.add(key)
+  }
+  for (const operation of operations) {
+    if (operation.kind !== 'delete' || operation.rangeEnd === OPEN_END) continue
+    for (const key of written) if (inRange(key, operation.key, operation.rangeEnd)) return false
+  }
+  return true
 }
 
 const readsThePast = (operation: Txn['then'][number]): boolean =>
@@ -68,14 +68,16 @@ const MOST_OPERATIONS = 128
  */
 export function isWellFormed(request: Range | Put | Delete | Txn): boolean {
   if (request.kind !== 'txn') return request.key !== ''
-  return (
-    [request.compares, request.then, request.otherwise].every((list) => list.length <= MOST_OPERATIONS) &&
-    request.compares.every((compare) => compare.key !== '') &&
-    [...request.then, ...request.otherwise].every((operation) => isWellFormed(operation) && !readsThePast(operation)) &&
-    disjoint(request.then) &&
-    disjoint(request.otherwise)
-  )
+  const { compares, then, otherwise } = request
+  return compares.length <= MOST_OPERATIONS && compares.every(hasKey) && isBranch(then) && isBranch(otherwise)
 }
+
+const hasKey = ({ key }: Compare): boolean => key !== ''
+
+const isBranch = (operations: Txn['then']): boolean =>
+  operations.length <= MOST_OPERATIONS && operations.every(isOperation) && disjoint(operations)
+
+const isOperation = (operation: Txn['then'][number]): boolean => isWellFormed(operation) && !readsThePast(operation)
 
 /** Whether a transaction can change nothing on either branch: etcd then serves it as a read. */
 export const isReadOnly = (txn: Txn): boolean =>

@@ -3,7 +3,7 @@
 
 import type { Reply } from '../../../runtime/host.ts'
 import { type Outcome } from '../../../runtime/operation.ts'
-import { FAILURES, type StoreRequest } from '../../../store/contract.ts'
+import { FAILURES, type StoreRequest, type Txn } from '../../../store/contract.ts'
 import type { Endpoints } from '../../../store/endpoints.ts'
 import { isReadOnly } from '../../../store/txn.ts'
 import type { Network, Node } from '../network.ts'
@@ -14,6 +14,9 @@ export const LEADER_CHANGED = 'etcdserver: leader changed'
 
 /** A client tries the next member after these. */
 const TURNED_AWAY: readonly string[] = [FAILURES.unreachable, FAILURES.noLeader, LEADER_CHANGED]
+
+const isSerializableRead = (operation: Txn['then'][number]): boolean =>
+  operation.kind === 'range' && operation.serializable === true
 
 /** Where a client is and how it chooses its member. */
 export interface ClientEnd {
@@ -63,7 +66,7 @@ export class StoreCall {
     const { request } = this
     if (request.kind === 'range') return request.serializable === true
     if (request.kind !== 'txn') return false
-    return [...request.then, ...request.otherwise].every((each) => each.kind === 'range' && each.serializable === true)
+    return request.then.every(isSerializableRead) && request.otherwise.every(isSerializableRead)
   }
 
   /** Whether the leader has to see it, whichever member was asked. */

@@ -3,6 +3,8 @@
 
 import type { VirtualTimers } from '../../../runtime/virtual.ts'
 
+const FORGOTTEN_AT_ONCE = 32
+
 export class Deadlines<T> {
   readonly #timers: VirtualTimers
   readonly #delayMs: number
@@ -54,15 +56,11 @@ export class Deadlines<T> {
   /** Forgets the oldest ones as far as they are over. */
   #skip(): void {
     while (this.#head < this.#items.length && this.#isOver(this.#items[this.#head] as T)) this.#head++
-    if (this.#head === this.#items.length) {
-      this.#items.length = 0
-      this.#at.length = 0
-      this.#head = 0
-    } else if (this.#head > 1000) {
-      this.#items = this.#items.slice(this.#head)
-      this.#at = this.#at.slice(this.#head)
-      this.#head = 0
-    }
+    // not each time: mostly all are over, and a list that is emptied has to grow again
+    if (this.#head < FORGOTTEN_AT_ONCE || 2 * this.#head < this.#items.length) return
+    this.#items = this.#items.slice(this.#head)
+    this.#at = this.#at.slice(this.#head)
+    this.#head = 0
   }
 }
 

@@ -35,11 +35,13 @@ export class RevisionNews {
   }
 }
 
-const known = new WeakMap<readonly WatchEvent[], RevisionNews>()
+/** By store and revision. */
+const known = new WeakMap<Mvcc, Map<number, RevisionNews>>()
 
 export function newsOf(mvcc: Mvcc, revision: number): RevisionNews {
-  const events = mvcc.eventsAt(revision)
-  let news = known.get(events)
-  if (news === undefined) known.set(events, (news = new RevisionNews(events, revision)))
+  let all = known.get(mvcc)
+  if (all === undefined) known.set(mvcc, (all = new Map()))
+  let news = all.get(revision)
+  if (news === undefined) all.set(revision, (news = new RevisionNews(mvcc.eventsAt(revision), revision)))
   return news
 }
