@@ -2,7 +2,8 @@
 // /etc/environment, and specifiers such as %m and %H stand for what is in others.
 
 import { md5 } from '@noble/hashes/legacy.js'
-import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
+import { bytesToHex, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js'
+import { remembered } from '../../runtime/remembered.ts'
 import type { MachineFiles } from './manager.ts'
 
 interface FilesOf {
@@ -11,14 +12,17 @@ interface FilesOf {
   readonly address?: string | undefined
 }
 
+/** Every trial has the same few machines and boots. */
+const idOf = remembered((text) => bytesToHex(md5(utf8ToBytes(text))))
+
 /** What has to be written to a machine. */
 export function machineFiles({ host, address }: FilesOf): MachineFiles {
-  const id = md5(utf8ToBytes(host))
-  const own = address ?? `10.${id.subarray(0, 3).join('.')}`
+  const id = idOf(host)
+  const own = address ?? `10.${hexToBytes(id.slice(0, 6)).join('.')}`
   return {
     '/etc/environment': `COREOS_PUBLIC_IPV4=${own}\nCOREOS_PRIVATE_IPV4=${own}\n`,
     '/etc/hostname': `${host}\n`,
-    '/etc/machine-id': `${bytesToHex(id)}\n`,
+    '/etc/machine-id': `${id}\n`,
   }
 }
 
@@ -28,7 +32,7 @@ export function simulatedFiles(host: string, boot: number): MachineFiles {
     ...machineFiles({ host }),
     '/etc/os-release': 'ID=debian\nVERSION_ID="12"\n',
     '/proc/sys/kernel/osrelease': '6.1.0\n',
-    '/proc/sys/kernel/random/boot_id': `${bytesToHex(md5(utf8ToBytes(`${host} ${boot}`)))}\n`,
+    '/proc/sys/kernel/random/boot_id': `${idOf(`${host} ${boot}`)}\n`,
   }
 }
 

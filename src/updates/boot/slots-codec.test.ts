@@ -17,6 +17,11 @@ describe('the file of the slot table', () => {
     )
   })
 
+  test('whoever reads it has a table of their own', () => {
+    Object.assign(decodeSlotTable(encodeSlotTable(FACTORY)).a, { tries: 9 })
+    expect(decodeSlotTable(encodeSlotTable(FACTORY))).toEqual(FACTORY)
+  })
+
   test.each([
     ['is not JSON', ''],
     ['is not JSON', '{"a":"0102000000000000","b":"00000000'],

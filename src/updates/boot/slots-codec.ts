@@ -1,6 +1,7 @@
 // The slot table as the text of a small file, which stands for the partition table of a machine's disk: each slot's 64-bit
 // attribute field in hex, as sgdisk prints it. A file that is not whole is refused: a guess would boot the wrong slot.
 
+import { remembered } from '../../runtime/remembered.ts'
 import { attributesOf, BOOT_BITS, type SlotAttributes, withAttributes } from './gpt-attributes.ts'
 import { SLOT_NAMES, type SlotTable } from './slots.ts'
 
@@ -24,6 +25,12 @@ export const encodeSlotTable = ({ a, b }: SlotTable): string => JSON.stringify({
  * @throws SlotTableCorrupt
  */
 export function decodeSlotTable(document: string): SlotTable {
+  const { a, b } = tableIn(document)
+  return { a: { ...a }, b: { ...b } } // a platform on trial may do what it likes with its own
+}
+
+/** All machines go through the same few tables. */
+const tableIn = remembered((document): SlotTable => {
   let parsed: unknown
   try {
     parsed = JSON.parse(document)
@@ -34,7 +41,7 @@ export function decodeSlotTable(document: string): SlotTable {
   const { a, b } = parsed as { a?: unknown; b?: unknown }
   if (Object.keys(parsed).length !== SLOT_NAMES.length) throw new SlotTableCorrupt(document, 'is not of two slots')
   return { a: attributesIn(a, document), b: attributesIn(b, document) }
-}
+})
 
 const hexOf = (attributes: SlotAttributes): string => withAttributes(0n, attributes).toString(16).padStart(16, '0')
 

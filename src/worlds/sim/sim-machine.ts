@@ -190,8 +190,8 @@ export class SimMachine {
     this.#isNew = false
     if (!this.#parts) this.#releaseStarted()
     const hasStore = members.length > 0
-    const files = simulatedFiles(this.spec.id, number)
-    const openUnits: OpenManager = (config) => openUnitManager({ ...config, files })
+    const openUnits: OpenManager = (config) =>
+      openUnitManager({ ...config, files: simulatedFiles(this.spec.id, number) })
     const isAtRisk = () => this.#losses.inForce()?.how.calls === 'requests'
     const nextReport = (madeAt: number) => this.#context.slotWrites.nextReport(madeAt, tuning.reconcileMs, isAtRisk)
     const bootContext = { spec: this.spec, tuning, boot: number, startsAt, hasStore, openUnits, nextReport }
