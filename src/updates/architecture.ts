@@ -1,6 +1,8 @@
 // The architecture of a machine's processor. Each has its own releases, channels and groups, so none is ever offered what
 // another one runs.
 
+import { remembered } from '../runtime/remembered.ts'
+
 export type Architecture = 'amd64' | 'arm64' | 'x86'
 
 /** That of a machine, and of an operator's request, that names none. */
@@ -14,10 +16,11 @@ const NAMES: ReadonlyMap<string, Architecture> = new Map([
 ])
 
 /** Undefined: nobody has a release for it. The name of a board, such as `arm64-usr`, will do. */
-export const architectureNamed = (name: string): Architecture | undefined =>
+export const architectureNamed = remembered((name): Architecture | undefined =>
   NAMES.get(
     name
       .trim()
       .toLowerCase()
       .replace(/-(?:usr|generic)$/, ''),
-  )
+  ),
+)

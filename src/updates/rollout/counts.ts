@@ -31,13 +31,13 @@ type Limits = Pick<Policy, 'periodMs' | 'updateTimeoutMs'>
 
 /** One machine as it is counted now. */
 interface Entry {
-  readonly instance: Instance
+  instance: Instance
   /** Its place in the counts; recomputed at `until`. */
   seen: boolean
   recent: boolean
   stage: 'none' | 'in-progress' | 'timed-out'
-  /** False: another entry has replaced this one, and what is queued for it is ignored. */
-  current: boolean
+  /** When it is looked at again: no later than its place changes. What is queued for other times is ignored. Infinity: never. */
+  until: number
 }
 
 /** The counts of one group. Times are whole milliseconds; they only go forward. */
@@ -60,17 +60,26 @@ export class GroupCounts {
   /** Counts the instance as it is at `at`, in place of what was known of its machine. */
   put(instance: Instance, at: number): void {
     this.#advance(at)
-    this.#drop(instance.machine)
     if (isSynthetic(instance.machine)) return
-    const entry: Entry = { instance, seen: false, recent: false, stage: 'none', current: true }
-    this.#entries.set(instance.machine, entry)
+    let entry = this.#entries.get(instance.machine)
+    if (entry?.instance === instance) return
+    if (entry === undefined) {
+      entry = { instance, seen: false, recent: false, stage: 'none', until: Infinity }
+      this.#entries.set(instance.machine, entry)
+    }
+    this.#tally(entry, -1)
+    entry.instance = instance
     this.#enter(entry)
     if (this.#queued > 2 * this.#entries.size + SLACK) this.#requeue()
   }
 
   /** Forgets a machine, such as one that left the group. */
   remove(machine: MachineId): void {
-    this.#drop(machine)
+    const entry = this.#entries.get(machine)
+    if (entry === undefined) return
+    this.#tally(entry, -1)
+    entry.until = Infinity
+    this.#entries.delete(machine)
   }
 
   /** The policy has other limits. Counts all machines again if it does, which is O(n log n) and rare. */
@@ -78,8 +87,7 @@ export class GroupCounts {
     if (limits.periodMs === this.#limits.periodMs && limits.updateTimeoutMs === this.#limits.updateTimeoutMs) return
     this.#limits = limits
     for (const entry of this.#entries.values()) this.#tally(entry, -1)
-    this.#due = new DueQueue()
-    this.#queued = 0
+    this.#clearQueue()
     for (const entry of this.#entries.values()) this.#enter(entry)
   }
 
@@ -108,14 +116,6 @@ export class GroupCounts {
     }
   }
 
-  #drop(machine: MachineId): void {
-    const entry = this.#entries.get(machine)
-    if (entry === undefined) return
-    this.#tally(entry, -1)
-    entry.current = false
-    this.#entries.delete(machine)
-  }
-
   /** Counts an entry that is not counted, as of now, and waits for when that will be wrong. */
   #enter(entry: Entry): void {
     const { instance } = entry
@@ -133,12 +133,15 @@ export class GroupCounts {
     let next = unseen
     if (entry.recent && old < next) next = old
     if (entry.stage === 'in-progress' && late < next) next = late
-    this.#due.push(next, () => this.#reenter(entry), 0)
+    if (entry.until <= next) return // most checks only move it on
+    entry.until = next
+    this.#due.push(next, () => this.#reenter(entry, next), 0)
     this.#queued++
   }
 
-  #reenter(entry: Entry): void {
-    if (!entry.current) return
+  #reenter(entry: Entry, queuedFor: number): void {
+    if (entry.until !== queuedFor) return
+    entry.until = Infinity
     this.#tally(entry, -1)
     this.#enter(entry)
   }
@@ -168,11 +171,16 @@ export class GroupCounts {
     }
   }
 
-  /** Throws away what is queued for entries that are gone. Once per so many changes, so O(1) each. */
+  /** Throws away what is queued in vain. Once per so many changes, so O(1) each. */
   #requeue(): void {
+    this.#clearQueue()
+    for (const entry of this.#entries.values()) this.#await(entry)
+  }
+
+  #clearQueue(): void {
     this.#due = new DueQueue()
     this.#queued = 0
-    for (const entry of this.#entries.values()) this.#await(entry)
+    for (const entry of this.#entries.values()) entry.until = Infinity
   }
 }
 

@@ -7,7 +7,6 @@ import type { GroupCounts } from '../rollout/counts.ts'
 import { answerMirror } from '../rollout/mirror.ts'
 import { isVersion } from '../version.ts'
 import { type CheckInRequest, evaluate, type Evaluation } from './evaluation.ts'
-import { encodeInstance } from './instance-codec.ts'
 import type { Reply } from './reply.ts'
 import type { ServerRules } from './rules.ts'
 import type { TrackState } from './state.ts'
@@ -61,7 +60,10 @@ export class Batch {
     // The check of a machine that is on hold changes nothing of that machine, but may still stop the group's rollout.
     const stops = evaluation.catalogue !== this.#catalogue
     if (evaluation.instance === known && !stops) return { request, reply, evaluation }
-    const { puts, rollout } = writesOf({ keys, catalogue: this.#catalogue, rollout: this.#rollout }, evaluation)
+    const { puts, rollout, document } = writesOf(
+      { keys, catalogue: this.#catalogue, rollout: this.#rollout },
+      evaluation,
+    )
     for (const each of puts) {
       if (each.kind === 'put') this.#puts.set(each.key, each)
       else this.#deletes.set('log', widened(this.#deletes.get('log'), each))
@@ -70,7 +72,7 @@ export class Batch {
     this.#catalogue = evaluation.catalogue
     instances.set(key, evaluation.instance)
     counts.put(evaluation.instance, this.#at)
-    return { request, reply, evaluation, document: encodeInstance(evaluation.instance) }
+    return { request, reply, evaluation, document }
   }
 
   /** No group has that name. One may have it as its id, and goes by another name. */

@@ -7,12 +7,12 @@ import type { CheckInRequest } from './evaluation.ts'
 
 /** Undefined: one that nobody has a release for. Go's clients have no board, and old ones name it in the service pack alone. */
 export function architectureOf({ os }: Request, { board = '' }: RequestApp): Architecture | undefined {
-  const names = [board, os?.arch ?? ''].filter((name) => name.trim() !== '')
-  for (const name of [...names, os?.servicePack.replace(/^[^_]*_/, '') ?? '']) {
-    const architecture = architectureNamed(name)
-    if (architecture !== undefined) return architecture
-  }
-  return names.length === 0 ? USUAL : undefined
+  const arch = os?.arch ?? ''
+  const named =
+    architectureNamed(board) ??
+    architectureNamed(arch) ??
+    architectureNamed(os?.servicePack.replace(/^[^_]*_/, '') ?? '')
+  return named ?? (board.trim() === '' && arch.trim() === '' ? USUAL : undefined)
 }
 
 /** A nebraska that offers what this server does. Before it knew of floors it called itself as CoreOS's machines did. */
@@ -22,11 +22,15 @@ export function mirrorIn({ version }: Request, app: RequestApp): CheckInRequest[
   return isOld ? { knowsFloors: false } : undefined
 }
 
-export function traitsOf({ machineAlias, oem, oemVersion, alephVersion }: RequestApp): Traits {
-  const said = Object.entries({ machineAlias, oem, oemVersion, alephVersion })
-  return Object.fromEntries(
-    said.flatMap(([name, text]) => (text === undefined ? [] : [[name, text.slice(0, MOST_CHARACTERS).toWellFormed()]])),
-  )
+const TRAITS = ['machineAlias', 'oem', 'oemVersion', 'alephVersion'] as const
+
+export function traitsOf(app: RequestApp): Traits {
+  const traits: { -readonly [Name in keyof Traits]: Traits[Name] } = {}
+  for (const name of TRAITS) {
+    const text = app[name]
+    if (text !== undefined) traits[name] = text.slice(0, MOST_CHARACTERS).toWellFormed()
+  }
+  return traits
 }
 
 /** They are stored with every machine, and anybody may send them. */

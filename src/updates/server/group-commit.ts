@@ -27,7 +27,7 @@ export interface GroupCommitOptions<Request, Answer> {
 
 export class GroupCommit<Request, Answer> {
   readonly #options: GroupCommitOptions<Request, Answer>
-  #waiting: readonly PendingRequest<Request, Answer>[] = []
+  #waiting: PendingRequest<Request, Answer>[] = []
   #hasLeader = false
   /** When the last batch began. */
   #batchBegunAt = -Infinity
@@ -40,7 +40,7 @@ export class GroupCommit<Request, Answer> {
 
   *submit(request: Request): Program<Answer> {
     const pending: PendingRequest<Request, Answer> = { request, mailbox: new Mailbox() }
-    this.#waiting = [...this.#waiting, pending]
+    this.#waiting.push(pending)
     if (!this.#hasLeader || (yield* now()) - this.#batchBegunAt > PATIENCE_MS) yield* this.#lead()
     for (;;) {
       const batches = this.#batches
@@ -69,12 +69,13 @@ export class GroupCommit<Request, Answer> {
   #next(): readonly PendingRequest<Request, Answer>[] {
     const { keyOf, priorityOf, maxBatch } = this.#options
     const names = new Set<string>()
-    const batch = this.#waiting.filter(({ request }) => {
-      const name = keyOf(request)
-      if (names.size === maxBatch || names.has(name)) return false
+    const batch: PendingRequest<Request, Answer>[] = []
+    for (const pending of this.#waiting) {
+      if (batch.length === maxBatch) break
+      const name = keyOf(pending.request)
+      if (!names.has(name)) batch.push(pending)
       names.add(name)
-      return true
-    })
-    return batch.toSorted((a, b) => priorityOf(a.request) - priorityOf(b.request))
+    }
+    return batch.sort((a, b) => priorityOf(a.request) - priorityOf(b.request))
   }
 }

@@ -5,6 +5,7 @@
 // be reached is an internal error, not "no update".
 
 import { now, type Program } from '../../runtime/operation.ts'
+import { remembered } from '../../runtime/remembered.ts'
 import { APP_STATUS, UPDATE_STATUS } from '../omaha/codes.ts'
 import {
   PROTOCOL,
@@ -51,25 +52,29 @@ function* answerApp(
   app: RequestApp,
 ): Program<ResponseApp> {
   const { appId, events, updateCheck } = app
-  const names = config.appId.split(',')
-  if (!names.some((name) => isSameApplication(name, appId))) {
+  if (!serves(config, appId)) {
     return { appId, status: APP_STATUS.unknownApplication, events: [] }
   }
-  // An event is acknowledged whatever it came to: a machine has nothing to do about one that was ignored.
-  const heard = {
-    appId,
-    ...(app.ping ? { ping: { status: APP_STATUS.ok } } : {}),
-    events: events.map(() => ({ status: APP_STATUS.ok })),
-  }
   const architecture = architectureOf(request, app)
-  const needsReboot = names.some((name) => isSameApplication(name, FLATCAR))
+  const needsReboot = serves(config, FLATCAR)
   const reply: Reply =
     architecture === undefined
       ? { kind: 'denied', reason: 'error-noPackageFound' }
       : yield* server.checkIn(checkInOf(request, app, architecture, needsReboot))
-  const told = updateCheck === undefined ? {} : { updateCheck: checkOf(reply, config, architecture) }
-  return { ...heard, status: statusOf(reply), ...told }
+  return {
+    appId,
+    // An event is acknowledged whatever it came to: a machine has nothing to do about one that was ignored.
+    events: events.map(() => ({ status: APP_STATUS.ok })),
+    status: statusOf(reply),
+    ...(app.ping && { ping: { status: APP_STATUS.ok } }),
+    ...(updateCheck && { updateCheck: checkOf(reply, config, architecture) }),
+  }
 }
+
+const namesIn = remembered((appId): readonly string[] => appId.split(','))
+
+const serves = ({ appId }: OmahaServiceConfig, application: string): boolean =>
+  namesIn(appId).some((name) => isSameApplication(name, application))
 
 function checkInOf(
   request: Request,
@@ -84,7 +89,6 @@ function checkInOf(
     machine: machineId ?? '',
     track,
     version,
-    ...(bootId === undefined ? {} : { boot: bootId }),
     traits: traitsOf(app),
     events: events.map(({ type, result, previousVersion, nextVersion, errorCode }) => ({
       type,
@@ -95,6 +99,7 @@ function checkInOf(
       ...(needsReboot ? {} : { needsNoReboot: true }),
     })),
     wantsUpdate: updateCheck !== undefined,
+    ...(bootId === undefined ? {} : { boot: bootId }),
     ...(mirror && { mirror }),
   }
 }

@@ -144,8 +144,9 @@ function storedBefore(
   request: CheckInRequest,
   lost: readonly Decided[],
 ): Decided | undefined {
+  if (lost.length === 0) return undefined
   const known = instances.get(keys.instance(request.track, request.machine))
-  if (known === undefined || lost.length === 0) return undefined
+  if (known === undefined) return undefined
   const document = encodeInstance(known)
   const isStopped = groupOf(catalogue, request.track)?.policy.updatesEnabled === false
   // A check that only stops the group leaves the machine's document as it was, stored or not.

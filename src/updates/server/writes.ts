@@ -10,15 +10,23 @@ import type { TrackState } from './state.ts'
 /** The log keeps as many entries of a track. */
 export const ACTIVITIES_MAX = 500
 
+interface Writes {
+  readonly puts: readonly (Put | Delete)[]
+  readonly rollout: RolloutDocument
+  /** What is stored of the instance. */
+  readonly document: string
+}
+
 export function writesOf(
   { keys, catalogue, rollout }: Pick<TrackState, 'keys' | 'catalogue' | 'rollout'>,
   { instance, activities, catalogue: next }: Evaluation,
-): { readonly puts: readonly (Put | Delete)[]; readonly rollout: RolloutDocument } {
+): Writes {
   const { track, machine } = instance
   const count = rollout.activities + activities.length
   const after = { changes: rollout.changes + 1, activities: count }
+  const document = encodeInstance(instance)
   const puts: (Put | Delete)[] = [
-    { kind: 'put', key: keys.instance(track, machine), value: encodeInstance(instance) },
+    { kind: 'put', key: keys.instance(track, machine), value: document },
     { kind: 'put', key: keys.rollout(track), value: JSON.stringify(after) },
   ]
   if (next !== catalogue) puts.push({ kind: 'put', key: keys.catalogue, value: encodeCatalogue(next) })
@@ -31,5 +39,5 @@ export function writesOf(
     const rangeEnd = keys.activity(track, count - ACTIVITIES_MAX + 1)
     puts.push({ kind: 'delete', key: keys.activity(track, from), rangeEnd })
   }
-  return { puts, rollout: after }
+  return { puts, rollout: after, document }
 }
