@@ -1,7 +1,7 @@
 // Finds the spans that cover an instant without looking at all of them: a segment tree of their latest ends, so that a span
 // without an end does not slow the search down.
 
-import { countWhere, earliestFrom } from './timeline.ts'
+import { countWhere, earliestFrom, timesOf } from './timeline.ts'
 
 /** Stretches of time, in an order that stays as it is. */
 export class Spans<T> {
@@ -17,7 +17,7 @@ export class Spans<T> {
   /** @param endOf Infinity: it did not end */
   constructor(all: readonly T[], beginOf: (one: T) => number, endOf: (one: T) => number) {
     this.#all = all
-    this.#begins = Float64Array.from(all, beginOf)
+    this.#begins = timesOf(all, beginOf)
     this.#earliest = earliestFrom(this.#begins)
     this.#width = 2 ** Math.ceil(Math.log2(Math.max(1, all.length)))
     this.#ends = new Float64Array(2 * this.#width).fill(-Infinity)
@@ -30,20 +30,17 @@ export class Spans<T> {
   /** Those that had begun by the one instant and had not ended before the other: the last in the order first. */
   *around(begunBy: number, notEndedBefore = begunBy): Generator<T> {
     const count = countWhere(this.#earliest, (begin) => begin <= begunBy)
-    for (const place of this.#reaching(notEndedBefore, count)) {
+    for (let place = this.#last(notEndedBefore, count); place >= 0; place = this.#last(notEndedBefore, place)) {
       if ((this.#begins[place] as number) <= begunBy) yield this.#all[place] as T
     }
   }
 
-  /** The first `count` places that end no earlier, the last first. */
-  *#reaching(end: number, count: number, node = 1, first = 0, width = this.#width): Generator<number> {
-    if (first >= count || (this.#ends[node] as number) < end) return
-    if (width === 1) {
-      yield first
-      return
-    }
-    const half = width / 2
-    yield* this.#reaching(end, count, 2 * node + 1, first + half, half)
-    yield* this.#reaching(end, count, 2 * node, first, half)
+  /** The last of the first `count` places that ends no earlier; -1: none does. */
+  #last(end: number, count: number, node = 1, first = 0, width = this.#width): number {
+    if (first >= count || (this.#ends[node] as number) < end) return -1
+    if (width === 1) return first
+    const half = width >> 1
+    const later = this.#last(end, count, 2 * node + 1, first + half, half)
+    return later >= 0 ? later : this.#last(end, count, 2 * node, first, half)
   }
 }

@@ -25,7 +25,7 @@ export class Timeline<T> {
 
   constructor(all: readonly T[], timeOf: (one: T) => number) {
     this.#all = all
-    this.#times = Float64Array.from(all, timeOf)
+    this.#times = timesOf(all, timeOf)
     this.#earliest = earliestFrom(this.#times)
     this.#latest = latestUntil(this.#times)
   }
@@ -50,18 +50,37 @@ export class Timeline<T> {
 
   /** Those from one instant to another, both included, by their times. */
   *between(from: number, until: number): Generator<T> {
-    const timeAt = (place: number): number => this.#times[place] as number
-    this.#sorted ??= [...this.#all.keys()].toSorted((a, b) => timeAt(a) - timeAt(b))
-    for (let i = countWhere(this.#sorted, (place) => timeAt(place) < from); i < this.#sorted.length; i++) {
-      const place = this.#sorted[i] as number
-      if (timeAt(place) > until) return
+    const sorted = this.#byTime()
+    for (let i = this.#countBefore(from); i < sorted.length; i++) {
+      const place = sorted[i] as number
+      if (this.#timeAt(place) > until) return
       yield this.#all[place] as T
     }
   }
 
   hasBetween(from: number, until: number): boolean {
-    return this.between(from, until).next().done !== true
+    const place = this.#byTime()[this.#countBefore(from)]
+    return place !== undefined && this.#timeAt(place) <= until
   }
+
+  #byTime(): readonly number[] {
+    return (this.#sorted ??= this.#all.map((_, place) => place).sort((a, b) => this.#timeAt(a) - this.#timeAt(b)))
+  }
+
+  #countBefore(at: number): number {
+    return countWhere(this.#byTime(), (place) => this.#timeAt(place) < at)
+  }
+
+  #timeAt(place: number): number {
+    return this.#times[place] as number
+  }
+}
+
+/** The same as `Float64Array.from`, which first copies the list by its iterator. */
+export function timesOf<T>(all: readonly T[], timeOf: (one: T) => number): Float64Array {
+  const times = new Float64Array(all.length)
+  for (let place = 0; place < all.length; place++) times[place] = timeOf(all[place] as T)
+  return times
 }
 
 /** The earliest time from each place on; the same list where the times never fall, as most do. */
@@ -80,5 +99,7 @@ function latestUntil(times: Float64Array): Float64Array {
   return latest
 }
 
-const isAscending = (times: Float64Array): boolean =>
-  times.every((time, place) => place === 0 || (times[place - 1] as number) <= time)
+function isAscending(times: Float64Array): boolean {
+  for (let i = 1; i < times.length; i++) if (!((times[i - 1] as number) <= (times[i] as number))) return false
+  return true
+}

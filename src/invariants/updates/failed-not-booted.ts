@@ -23,7 +23,9 @@ export const failedNotBooted: Invariant = {
   cases: 'failed update',
   judge: (view) =>
     each(
-      hasSlots(view) ? view.topology.machines.flatMap(({ id }) => failuresOn(view, id)) : [],
+      hasSlots(view) && view.byKind.has('update.failed')
+        ? view.topology.machines.flatMap(({ id }) => failuresOn(view, id))
+        : [],
       ({ failed, written, next }) => {
         if (next?.slot !== written.slot) return undefined
         const says = `${failed.machine} said at ${clock(failed.at)} that its update to ${failed.version} had failed, and booted it from slot ${next.slot} at ${clock(next.at)}.`

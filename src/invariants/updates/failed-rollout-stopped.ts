@@ -76,6 +76,7 @@ function isStopped(view: View, track: string, { event, revision }: InstanceVersi
 
 /** Those for which a group is to be stopped that had not been. */
 function* firstFailures(view: View): Generator<Failure> {
+  if (!instancesOf(view).some(({ instance, previous }) => instance && isFailure(instance, previous))) return
   const last = new Map<string, Instance | undefined>()
   for (const together of Map.groupBy(instancesOf(view), ({ revision }) => revision).values()) {
     // of several requests in one transaction nobody can tell which came first, so others must not have tried it after that either

@@ -50,6 +50,7 @@ type Fallback = EventOf<'update.rolled-back'>
  * does when it is offered that. A new machine in its place has fallen back from none.
  */
 const grantsInVain = memoised((view): ReadonlyMap<Event, Fallback> => {
+  if (!view.byKind.has('update.rolled-back')) return new Map()
   const granted = new Map<Event, InstanceVersion>(
     instancesOf(view).flatMap((one) => (isGrant(one) ? [[one.event, one]] : [])),
   )

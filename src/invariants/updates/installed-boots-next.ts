@@ -60,16 +60,16 @@ const waitsForReboot = (event: MachineEvent): string | null =>
 
 /** What the machine does or says instead, as half a sentence. */
 function otherThan({ version, slot }: Installed, event: MachineEvent): string | undefined {
-  const when = `at ${clock(event.at)}`
+  const when = (): string => `at ${clock(event.at)}`
   switch (event.kind) {
     case 'boot.slot':
-      return event.slot === slot ? undefined : `booted ${event.version} from slot ${event.slot} ${when}`
+      return event.slot === slot ? undefined : `booted ${event.version} from slot ${event.slot} ${when()}`
     case 'update.rolled-back':
-      return event.version === version ? `${when} that it had fallen back from that, without a boot` : undefined
+      return event.version === version ? `${when()} that it had fallen back from that, without a boot` : undefined
     case 'update.status': {
-      if (event.status === 'UPDATE_STATUS_IDLE') return `${when} that no update waits for the reboot`
+      if (event.status === 'UPDATE_STATUS_IDLE') return `${when()} that no update waits for the reboot`
       const other = waitsForReboot(event)
-      return other && other !== version ? `${when} that ${other} waits for the reboot` : undefined
+      return other && other !== version ? `${when()} that ${other} waits for the reboot` : undefined
     }
     default:
       return undefined

@@ -85,7 +85,7 @@ class Track {
     let recent = 0
     let inProgress = 0
     let timedOut = 0
-    for (const [other, { grantedAt = -Infinity, lastCheckAt, updateInProgress }] of this.granted) {
+    for (const { machine: other, grantedAt = -Infinity, lastCheckAt, updateInProgress } of this.granted.values()) {
       const ageMs = at - grantedAt
       if (ageMs > this.#longest && !updateInProgress) this.granted.delete(other)
       if (other === machine || at - lastCheckAt >= DAY_MS) continue
