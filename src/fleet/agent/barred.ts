@@ -15,6 +15,7 @@ import type { AgentMemory } from './memory.ts'
 /** Only units at rest: what runs is for the agent to stop, in good order. */
 export function barredUnits(manager: UnitManager, memory: AgentMemory): ReadonlySet<UnitName> {
   const units = manager.units()
+  if (!units.some(isAtRest)) return new Set()
   const named = new Set(units.flatMap((here) => tiesOf(unitHere(memory, here)).starts))
   const isStarting = (name: UnitName): boolean => manager.isStarting?.(name) === true
   const barred = units.filter((here) => {

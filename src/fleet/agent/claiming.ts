@@ -73,6 +73,7 @@ export function* giveBackClaims(
   if (lease === undefined) return
   const { machine } = parts.config
   const names = new Set([...claimsOf(snapshot, machine), ...memory.claims.keys(), ...memory.releasing.keys()])
+  if (names.size === 0) return
   const units = new Map(parts.manager.units().map((unit) => [unit.name, unit]))
   const mayStay = (name: UnitName): boolean =>
     wanted.units.get(name)?.targetState === 'launched' || called.has(name) || wanted.unknown.includes(name)

@@ -86,11 +86,11 @@ const fenceOf =
 export function* tellFence(parts: FleetParts, memory: AgentMemory, rules: FenceRules): Program<void> {
   const { manager } = parts
   const units = manager.units()
-  const running = new Set(units.filter(mayRun).map(({ name }) => name))
-  for (const name of memory.fenced) if (!running.has(name)) memory.fenced.delete(name)
+  if (memory.fenced.size > 0) forgetDead(memory, units)
   const barred = rules.barredUnits(manager, memory)
   noteInherited(parts, memory, barred)
-  const guarded = new Set([...guardedUnits(memory, units)].filter((name) => !barred.has(name)))
+  const guarded = guardedUnits(memory, units)
+  for (const name of barred) guarded.delete(name)
   // a global unit may have a deadline from when it was another unit: that would move no more, and the unit would be killed
   const exempt = units.map(({ name }) => name).filter((name) => !guarded.has(name) && !barred.has(name))
   yield* tellForGood(parts, memory, 'toldExempt', exempt, ALWAYS)
@@ -102,6 +102,11 @@ export function* tellFence(parts: FleetParts, memory: AgentMemory, rules: FenceR
   if (memory.toldDeadline?.withSession === withSession && memory.toldDeadline.units === names) return
   memory.toldDeadline = { units: names, withSession }
   yield* manager.allow(guarded, withSession ? fenceOf(parts, rules) : NEVER)
+}
+
+function forgetDead({ fenced }: AgentMemory, units: readonly ManagedUnit[]): void {
+  const running = new Set(units.filter(mayRun).map(({ name }) => name))
+  for (const name of fenced) if (!running.has(name)) fenced.delete(name)
 }
 
 /** Gives units a deadline that does not depend on the session, unless they are the same as last time. */
@@ -123,7 +128,9 @@ const NEVER = (): number => -Infinity
 const ALWAYS = (): number => Infinity
 
 /** All units but global ones. A new agent may lose its session before it has read the registry, so their files count too. */
-function guardedUnits(memory: AgentMemory, units: readonly ManagedUnit[]): ReadonlySet<UnitName> {
-  const here = units.filter((unit) => !unitHere(memory, unit).requirements.global).map(({ name }) => name)
-  return new Set([...here, ...memory.claims.keys()])
+function guardedUnits(memory: AgentMemory, units: readonly ManagedUnit[]): Set<UnitName> {
+  const guarded = new Set<UnitName>()
+  for (const unit of units) if (!unitHere(memory, unit).requirements.global) guarded.add(unit.name)
+  for (const name of memory.claims.keys()) guarded.add(name)
+  return guarded
 }

@@ -41,6 +41,9 @@ export interface Settled {
 
 export function selectUnits(contenders: Candidates, surroundings: ClusterContext): Settled {
   const out = new Map<UnitName, string>()
+  if (contenders.scheduled.size === 0 && surroundings.globals.length === 0) {
+    return { units: new Map(contenders.unknown), dropped: out }
+  }
   const able = (unit: Unit): boolean => {
     const problem = machineProblem(contenders.machine, unit.requirements)
     if (problem !== undefined) out.set(unit.name, problem)
@@ -69,7 +72,7 @@ export function selectUnits(contenders: Candidates, surroundings: ClusterContext
   const ordered = (): Unit[] => replacersFirst([...scheduled.values()], surroundings.replacement)
   for (;;) {
     const { units, dropped } = inOrder(contenders.unknown, ordered(), globals, surroundings.replacement)
-    if (!leave(units)) return { units, dropped: new Map([...out, ...dropped]) }
+    if (!leave(units)) return { units, dropped: out.size === 0 ? dropped : new Map([...out, ...dropped]) }
   }
 }
 
