@@ -2,7 +2,7 @@
 // the reference records of itself, so that the same promises judge both.
 
 import type { LockFact, LockOperation, MachineId } from '../../../../history/event.ts'
-import { decodeIfSound, groupOfKey, type Semaphore } from '../../../../locksmith/semaphore.ts'
+import { decodeIfSound, groupOfKey, lists, type Semaphore } from '../../../../locksmith/semaphore.ts'
 import type { Outcome } from '../../../../runtime/operation.ts'
 
 /** One request to the keys of the v2 store. */
@@ -80,7 +80,7 @@ export class Witness {
     if (base === 0) return { operation: 'create' }
     const holder = this.#machine
     const held = this.#read.get(base)?.holders.includes(holder) === true
-    const holds = decodeIfSound(value)?.holders.includes(holder) === true
+    const holds = lists(value, holder) === true
     return { operation: held && !holds ? 'release' : 'acquire', holder }
   }
 
