@@ -12,7 +12,7 @@ import { type Schedule, scheduleSchema } from '../../schedule/schedule.ts'
 import { dropMachines, otherPlaces, plainCluster, plainMachines, plainTuning } from './cluster.ts'
 import { expectingAs, otherFiles, plainFleet, plainUnits, unitsFirst, withoutZones } from './fleet.ts'
 import { dropCauses, dropSkipped } from './history.ts'
-import { oneOrder, oneOutage, otherKindsThen, otherReleases, otherSeeds } from './neighbours.ts'
+import { askedLater, oneOrder, oneOutage, otherKindsThen, otherReleases, otherSeeds } from './neighbours.ts'
 import { isSimpler } from './order.ts'
 import { Search } from './search.ts'
 import {
@@ -28,7 +28,7 @@ import {
   storiesOfTwo,
 } from './stories.ts'
 import { dropChunks, dropPairs, dropSingles, otherOrders, plainFields, plainKinds, plainPlaces } from './steps.ts'
-import { plainDelays, plainInstants, plainLengths } from './times.ts'
+import { eachSecond, plainDelays, plainInstants, plainLengths } from './times.ts'
 import { configuredAlready, plainChannels, plainVersions, withoutPromotions } from './updates.ts'
 import { plainWindows } from './windows.ts'
 
@@ -151,7 +151,7 @@ function stagesFor(keepTopology: boolean, keepFiles: boolean): readonly Stage[] 
       plainKinds,
       plainPlaces,
     ],
-    [dropCauses, oneOrder, otherOrders, dropPairs, ...ofCluster(otherPlaces), ...ofFiles(otherFiles)],
+    [askedLater, dropCauses, oneOrder, otherOrders, dropPairs, ...ofCluster(otherPlaces), ...ofFiles(otherFiles)],
   ]
 }
 
@@ -168,7 +168,7 @@ const SHORTENING: readonly Stage[] = [
 ]
 
 /** These seldom make a find shorter. They let finds meet that have no beginning in common. */
-const MEETING: readonly Stage[] = [[whereFew(otherInstants)], [whereFew(otherSteps)]]
+const MEETING: readonly Stage[] = [[eachSecond], [whereFew(otherInstants)], [whereFew(otherSteps)]]
 
 /** What is read has its fields in the schema's order, whatever order the passes left. */
 const fieldsInOrder = (schedule: Schedule): Schedule => scheduleSchema.safeParse(schedule).data ?? schedule

@@ -71,6 +71,18 @@ describe('minimise changes two things at once:', () => {
     expect([topology.machines.map(({ channel }) => channel), steps]).toEqual([['beta'], []])
   })
 
+  test('requests that come later in the place of a fault that held them up', () => {
+    const at = (ms: number) => ({ when: { at: ms } })
+    const asks = ['m0', 'm1', 'm2'].map((machine): Step => ({ ...at(0), do: 'ask-reboot', machine }))
+    const fails = (each: Schedule) => {
+      const own = each.steps.filter((step) => step.do === 'ask-reboot')
+      const areLate = own.every(({ when }) => 'at' in when && when.at === 4_000)
+      return has(each, 'publish') && own.length === 3 && (areLate || has(each, 'hang'))
+    }
+    const { steps } = smallest([{}, {}, {}], [PUBLISH, ...asks, HANG], fails)
+    expect(steps).toMatchObject([at(0), at(4_000), at(4_000), at(4_000)])
+  })
+
   test('a rounder instant with another seed', () => {
     const late: Step = { when: { at: 1_234 }, do: 'withdraw', version: '1.1.0' }
     const fails = ({ seed, steps }: Schedule) => {
@@ -79,6 +91,13 @@ describe('minimise changes two things at once:', () => {
     }
     expect(smallest([{}], [late], fails)).toMatchObject({ seed: 2, steps: [{ when: { at: 1_000 } }] })
   })
+})
+
+test('a step that has to meet what comes round meets its first turn', () => {
+  const fails = ({ steps }: Schedule) =>
+    steps.some((step) => step.do === 'withdraw' && 'at' in step.when && step.when.at % 30_000 === 14_000)
+  const late: Step = { when: { at: 134_000 }, do: 'withdraw', version: '1.1.0' }
+  expect(smallest([{}], [late], fails).steps).toMatchObject([{ when: { at: 14_000 } }])
 })
 
 test('a machine that comes after others still does when they have other names', () => {

@@ -59,6 +59,19 @@ export function oneOutage(search: Search): void {
   )
 }
 
+/** By then what was brought at once has begun to run, runs, or has run for a while. */
+const PAUSES_MS = [1_000, 2_000, 4_000]
+
+/** Faults may do no more than hold a request up until units run or a release has come. Then it can be made later, and they go. */
+export function askedLater(search: Search): void {
+  const { best } = search
+  const asked = best.steps.filter((step) => !isFault(step))
+  const brings = (step: Step): boolean => bringsUnit(step) || step.do === 'publish'
+  if (asked.length === best.steps.length || !asked.some(brings)) return
+  const timed = PAUSES_MS.map((at) => asked.map((step): Step => ({ ...step, when: { at: brings(step) ? 0 : at } })))
+  timed.some((steps) => search.try({ ...best, steps }))
+}
+
 /** A unit that is brought by one order and given its state by a later one may have that state from the beginning. */
 export function oneOrder(search: Search): void {
   const { best } = search

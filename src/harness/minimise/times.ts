@@ -22,6 +22,23 @@ export function plainInstants(search: Search): void {
   )
 }
 
+/** Longer than a session lasts at the times of production. */
+const MOST_SECONDS = 40
+
+/**
+ * What has to meet something that comes round, such as a keep-alive, does so at times that are not round, and as well in the first
+ * turn as in any later one. So the last step is tried at each second.
+ */
+export function eachSecond(search: Search): void {
+  const last = search.best.steps.at(-1)
+  if (last === undefined || !('at' in last.when)) return
+  const length = Math.min(MOST_SECONDS, Math.floor(last.when.at / 1_000))
+  search.tryInstead(
+    last,
+    Array.from({ length }, (_, index) => ({ ...last, when: { at: 1_000 * (index + 1) } })),
+  )
+}
+
 /** A time stands in for an event only if it is a round one: `slot.written` says more than 1,347 ms. */
 function rounded(when: When, own: When): readonly When[] {
   if ('at' in when) {
