@@ -7,9 +7,9 @@ import { reference } from '../src/machine/reference.ts'
 import { simWorld } from '../src/worlds/sim/sim-world.ts'
 import { fleetScenarios, OUTCOMES, unexpected } from './fleet-scenarios.ts'
 
-test('the nine are there of which an outcome is known: eight of upstream, and one of ours', () => {
+test('the ten are there of which an outcome is known: eight of upstream, and two of ours', () => {
   const known = Object.keys(OUTCOMES)
-  expect(known).toHaveLength(9)
+  expect(known).toHaveLength(10)
   expect(fleetScenarios.map(({ name }) => name)).toEqual(expect.arrayContaining(known))
 })
 

@@ -1,5 +1,5 @@
-// The scenarios of fleet on disk: those of upstream's functional tests that are schedules, and one of machines that come and
-// go; and what must have come of each, in whatever world it is played.
+// The scenarios of fleet on disk: those of upstream's functional tests that are schedules, and a few of our own; and
+// what must have come of each, in whatever world it is played.
 
 import type { Event, MachineId } from '../src/history/event.ts'
 import { type Copy, copiesOf } from '../src/invariants/fleet/copies.ts'
@@ -51,6 +51,7 @@ export const OUTCOMES: Readonly<Record<string, Outcome>> = {
     all['single.launched.service']?.join(' ') === 'm0, ended m0' &&
     all['global.launched.service']?.join() === 'm0' &&
     Object.keys(all).length === 2,
+  'leases-revoked': (all) => all['hello.service']?.join(' ') === 'm0',
   'global-units': (all) =>
     all['global.service']?.toSorted().join(' ') === 'm0 m1 m2' && Object.values(all).flat().length === 5,
   templates: (all) =>

@@ -2,6 +2,7 @@
 
 import { expect, test } from '@jest/globals'
 import fencedAtOnce from '../platforms/seeded-bugs/fenced-at-once.ts'
+import fencedWithoutLease from '../platforms/seeded-bugs/fenced-without-lease.ts'
 import { FLEET } from '../src/fleet/fleetd.ts'
 import { judge, violatedBy } from '../src/harness/judge.ts'
 import { runTrialNow } from '../src/harness/trial.ts'
@@ -33,6 +34,19 @@ test('an outage of three seconds costs nothing, whenever between two keep-alives
     schedules.flatMap((schedule) => violatedBy(runTrialNow(simWorld, schedule, platform).judgement)),
   )
   expect(sound).toEqual([])
+  expect(new Set(hasty)).toEqual(new Set([ID]))
+})
+
+test('a lease that the store ends early costs no unit, whenever between two keep-alives that is', () => {
+  const schedules = Array.from({ length: 10 }, (_, second): Schedule => {
+    const start = { do: 'start-unit', machine: 'm0', unit, file: '[Service]\nExecStart=/usr/bin/app\n' } as const
+    const revoked = { when: { at: 60_000 + 1_000 * second }, do: 'revoke-leases', machine: 'm0' } as const
+    return { ...cutOff(0, 0), steps: [{ when: { at: 0 }, ...start }, revoked] }
+  })
+  const [sound, hasty] = [reference, fencedWithoutLease].map((platform) =>
+    schedules.map((schedule) => violatedBy(runTrialNow(simWorld, schedule, platform).judgement).join()),
+  )
+  expect(new Set(sound)).toEqual(new Set(['']))
   expect(new Set(hasty)).toEqual(new Set([ID]))
 })
 

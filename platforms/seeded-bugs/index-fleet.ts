@@ -2,6 +2,7 @@
 // is known, the lead and the fence; and what systemd, an operator or a broken client says.
 
 import fencedAtOnce from './fenced-at-once.ts'
+import fencedWithoutLease from './fenced-without-lease.ts'
 import sleepsThroughChanges from './sleeps-through-changes.ts'
 import absentMachineIgnored from './absent-machine-ignored.ts'
 import balancesUnits from './balances-units.ts'
@@ -380,6 +381,13 @@ export const seededFleet: readonly SeededBug[] = [
     caughtBy: 'outages-ridden-out',
     seenIn: 'coreos/fleet #708: units were stopped as soon as etcd did not answer',
     pace: 'realistic',
+    atMostSteps: 2,
+  }),
+  ofFleet({
+    platform: fencedWithoutLease,
+    caughtBy: 'outages-ridden-out',
+    seenIn:
+      'etcd-io/etcd #15247: leases ended that were kept alive, which a holder may take for the end of all its work',
     atMostSteps: 2,
   }),
 ]

@@ -17,6 +17,7 @@ import { operatorRebootAction } from './operator-reboot.ts'
 import { promoteAction } from './promote.ts'
 import { publishAction } from './publish.ts'
 import { removeMachineAction } from './remove-machine.ts'
+import { revokeLeasesAction } from './revoke-leases.ts'
 import { setMaxAction } from './set-max.ts'
 import { setMetadataAction } from './set-metadata.ts'
 import { setPolicyAction } from './set-policy.ts'
@@ -58,6 +59,7 @@ export const actions = registryOf([
   blacklistAction,
   compactAction,
   listAction,
+  revokeLeasesAction,
 ])
 
 export type ActionStep = FieldsOf<(typeof actions)[keyof typeof actions]>

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { z } from 'zod'
-import { fleetOf } from '../machine/topology.ts'
+import { fleetOf, registeredAs } from '../machine/topology.ts'
 import { machineField } from '../steps/fields.ts'
 import { noFleetOn } from '../steps/missing.ts'
 import type { Action } from './action.ts'
@@ -50,8 +50,7 @@ export const setMetadataAction: Action<SetMetadata> = {
   machineFields: ['machine', 'through'],
   notApplicable: ({ machine, through = machine }, topology) => noFleetOn(through, topology),
   *apply({ machine, through = machine, key, value }, { tuning, topology }) {
-    const id = topology.machines.find((spec) => spec.id === machine)?.fleet?.id ?? machine
-    const path = `/${id}/metadata/${key}`
+    const path = `/${registeredAs(topology, machine)}/metadata/${key}`
     const op = value === null ? { op: 'remove', path } : { op: 'replace', path, value: { value } }
     return yield* ask(through, 'PATCH', '/fleet/v1/machines', [op], tuning)
   },

@@ -5,7 +5,7 @@ import { serialiseUnitFile } from '../fleet/unit-file/serialise.ts'
 import { parseTypedUnitFile } from '../fleet/unit-file/typed.ts'
 import type { AskedOfLock, BroughtFile, Expected, WantedState } from '../invariants/history/expected.ts'
 import { readByJudge } from '../invariants/rules/requirements.ts'
-import { FLEETLOCK_HOST, machineOf, type Topology, UPDATES_HOST } from '../machine/topology.ts'
+import { FLEETLOCK_HOST, machineOf, registeredAs, type Topology, UPDATES_HOST } from '../machine/topology.ts'
 import type { Schedule, Step } from '../schedule/schedule.ts'
 import { type Behaviour, SOUND, UNTRUSTED } from '../worlds/world.ts'
 import { askedOfReleases } from './asked-of-releases.ts'
@@ -34,6 +34,9 @@ export function expectedOf({ topology, steps, expect }: Schedule): Expected {
     hungServers: byNumber(steps, hungServer),
     slowWatches: byNumber(steps, (step) => (step.do === 'slow-watches' ? step.machine : undefined)),
     lingersMs: byNumber(steps, (step) => (step.do === 'lose-answer' ? (step.lateMs ?? step.heldMs) : undefined)),
+    revokes: byNumber(steps, (step) =>
+      step.do === 'revoke-leases' ? registeredAs(topology, step.machine) : undefined,
+    ),
     configures: givenConfs(steps),
   }
 }

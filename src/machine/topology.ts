@@ -104,6 +104,9 @@ export const fleetOf = (topology: Topology): readonly MachineId[] =>
 export const firstFleetOf = ({ machines }: Topology): readonly MachineId[] =>
   machines.filter(({ fleet, spare }) => fleet !== undefined && spare !== true).map(({ id }) => id)
 
+/** The id that a machine has in fleet's registry. */
+export const registeredAs = (topology: Topology, id: MachineId): MachineId => machineOf(topology, id)?.fleet?.id ?? id
+
 /** Does any machine run units? */
 export const hasFleet = ({ machines }: Topology): boolean => machines.some(({ fleet }) => fleet !== undefined)
 

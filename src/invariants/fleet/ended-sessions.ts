@@ -6,6 +6,7 @@ import type { MachineId } from '../../history/event.ts'
 import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
 import { eventsAmong } from '../history/kinds.ts'
 import { memoised } from '../history/memo.ts'
+import { wasRevoked } from '../history/revocations.ts'
 import { Timeline } from '../history/timeline.ts'
 import { toldBy } from '../history/told-by.ts'
 import type { View } from '../history/view.ts'
@@ -46,10 +47,10 @@ function isOwnAndRunning(view: View, { machine, at }: EndedSession): boolean {
 
 const daemonsOf = timelinesOf('fleet.started', ({ machine }) => machine)
 
-/** A leader of the store that stood still, and goes on, may end leases that were kept alive (etcd-io/etcd #15247). */
-export function mayBeEarly(view: View, { at }: EndedSession): boolean {
+/** A leader of the store that stood still, and goes on, may end leases that were kept alive (etcd-io/etcd #15247), and so may a step. */
+export function mayBeEarly(view: View, { machine, at }: EndedSession): boolean {
   const ttlMs = 1_000 * (view.tuning.fleet?.ttlSeconds ?? 0)
-  return wakingsIn(view).hasBetween(at - ttlMs, at + view.tuning.callTimeoutMs)
+  return wasRevoked(view, machine, at) || wakingsIn(view).hasBetween(at - ttlMs, at + view.tuning.callTimeoutMs)
 }
 
 const wakingsIn = memoised(

@@ -14,7 +14,7 @@ import {
 import { readUnit } from '../../fleet/read-unit.ts'
 import type { TargetState } from '../../fleet/unit.ts'
 import type { Event, MachineId } from '../../history/event.ts'
-import type { FleetSpec } from '../../machine/topology.ts'
+import { type FleetSpec, registeredAs } from '../../machine/topology.ts'
 import { QUICK } from '../../machine/tuning.ts'
 import { fleetTimes } from '../../schedule/fleet-arbitrary.ts'
 import { LockStory, type Write } from '../locks/lock-story-fixture.ts'
@@ -54,7 +54,7 @@ export class FleetStory extends LockStory {
   // What machines and engines do.
 
   idOf(machine: MachineId): MachineId {
-    return this.setting.topology.machines.find(({ id }) => id === machine)?.fleet?.id ?? machine
+    return registeredAs(this.setting.topology, machine)
   }
 
   join(machine: MachineId): this {

@@ -1,7 +1,8 @@
 import type { EventOf } from '../../history/event.ts'
-import { isCalm } from '../history/calm.ts'
+import { isCalm, isCalmButForLeases } from '../history/calm.ts'
 import { clock } from '../history/clock.ts'
 import { eventsAmong, eventsOf } from '../history/kinds.ts'
+import { wasRevoked } from '../history/revocations.ts'
 import type { View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
 import type { Violation } from '../verdict.ts'
@@ -41,14 +42,20 @@ function* lossesIn(view: View): Generator<Loss> {
   yield* endedSessionsIn(view)
 }
 
-/** Who keeps a lease alive twice in its lifetime has half of it left when trouble begins, less the time that the fence needs. */
+/**
+ * Who keeps a lease alive twice in its lifetime has half of it left when trouble begins, less the time that the fence needs. Whose lease
+ * is ended early has as long to get another, and keeps its units.
+ */
 function tooSoon(view: View, loss: Loss): Violation | undefined {
   const { machine, at, id } = loss
   const { ttlSeconds = 0, fenceMs = 0 } = view.tuning.fleet ?? {}
   const ttlMs = 1_000 * ttlSeconds
   const calmUntil = at - (ttlMs / 2 - (loss.kind === 'session ended' ? 0 : fenceMs))
-  if (!isCalm(view, at - ttlMs, calmUntil)) return undefined
-  const says = `${machine} ${did(loss)} at ${clock(at)}, though nothing had disturbed the cluster until ${clock(calmUntil)}, and a session lasts ${ttlSeconds} s.`
+  if (!isCalmButForLeases(view, at - ttlMs, calmUntil)) return undefined
+  const isEarly = wasRevoked(view, machine, at)
+  if (isEarly && (loss.kind === 'session ended' || loss.kind === 'fleet.joined')) return undefined
+  const nothing = isEarly ? 'nothing but the early end of its lease' : 'nothing'
+  const says = `${machine} ${did(loss)} at ${clock(at)}, though ${nothing} had disturbed the cluster until ${clock(calmUntil)}, and a session lasts ${ttlSeconds} s.`
   return { says, at, events: [id] }
 }
 

@@ -1,11 +1,12 @@
 // When nothing disturbed the cluster: no fault was in force nor a call that it had held up on its way, every machine ran and had
-// processors to run on, and the store had its members and a leader.
+// processors to run on, and the store had its members and a leader, and had ended no lease before its time.
 // What fails then fails by itself, and what takes long then dawdles.
 
 import type { EventOf } from '../../history/event.ts'
 import { eventsAmong, eventsOf } from './kinds.ts'
 import { leavesFrom } from './leaving.ts'
 import { memoised } from './memo.ts'
+import { revocationsIn } from './revocations.ts'
 import { Spans } from './spans.ts'
 import type { View } from './view.ts'
 
@@ -16,11 +17,21 @@ interface Disturbance {
 
 /** Was it calm all the time from the one instant to the other? Only the history of a whole trial tells of each fault. */
 export const isCalm = (view: View, from: number, until: number): boolean =>
+  isCalmButForLeases(view, from, until) && revokedBetween(view, from, until).length === 0
+
+/** The same, though leases may have been ended early: all could reach each other. */
+export const isCalmButForLeases = (view: View, from: number, until: number): boolean =>
   view.phases.has('storm') && disturbances(view).around(until, from).next().done === true
 
 /** When the first disturbance began of those between two instants; the earlier instant, if that is before, or if it was calm. */
 export const disturbedSince = (view: View, from: number, until: number): number =>
-  Math.min(from, ...Array.from(disturbances(view).around(until, from), (each) => each.from))
+  Math.min(
+    from,
+    ...[...disturbances(view).around(until, from), ...revokedBetween(view, from, until)].map((each) => each.from),
+  )
+
+const revokedBetween = (view: View, from: number, until: number): readonly Disturbance[] =>
+  revocationsIn(view).filter((each) => each.from <= until && from <= each.until)
 
 const TELLING = [
   ...(['step.applied', 'step.witnessed'] as const),

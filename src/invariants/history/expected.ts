@@ -92,6 +92,8 @@ export interface Expected {
   readonly slowWatches: ReadonlyMap<number, MachineId>
   /** How long after the end of a fault calls may arrive that it has held up, by the step's number. In milliseconds. */
   readonly lingersMs: ReadonlyMap<number, number>
+  /** The id in fleet's registry of the machine whose leases a step ends, by the step's number. */
+  readonly revokes: ReadonlyMap<number, MachineId>
   /** What operators configure machines with, by the step's number. Undefined: nobody knows. */
   readonly configures: ReadonlyMap<number, GivenConf> | undefined
 }
@@ -111,5 +113,6 @@ export const NOTHING_EXPECTED: Expected = {
   hungServers: new Map(),
   slowWatches: new Map(),
   lingersMs: new Map(),
+  revokes: new Map(),
   configures: undefined,
 }
