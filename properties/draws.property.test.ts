@@ -194,6 +194,7 @@ const FLEET: Situations = {
           since(step)[1] > 12 * tuning.callTimeoutMs,
       ),
   ],
+  'leases that the store ends early': [12, some('revoke-leases')],
   'a record that nobody can read': [4, (one) => some('garble-state')(one) || some('leave-garbage')(one)],
 }
 

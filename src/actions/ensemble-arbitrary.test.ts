@@ -17,7 +17,16 @@ test('peers are others of the same ensemble', () => {
   }
 })
 
-test('what no unit of the list has comes about: two peers, a global peer, two keys of metadata', () => {
+test('some have several units with peers and no circle among them, so that all can run', () => {
+  const isBuiltUp = (units: (typeof ensembles)[number]) =>
+    units.every(({ requirements }, index) =>
+      requirements.peers.every((peer) => units.slice(0, index).some(({ name }) => name === peer)),
+    )
+  const tied = ensembles.filter((units) => units.filter(({ requirements }) => requirements.peers.length > 0).length > 1)
+  expect(tied.filter(isBuiltUp).length).toBeGreaterThan(25)
+})
+
+test('what few units of the list have comes about: two peers, a global peer, two keys of metadata', () => {
   const isGlobal = (units: (typeof ensembles)[number], peer: string) =>
     units.some(({ name, requirements }) => name === peer && requirements.global)
   const each = ensembles.flatMap((units) => units.map(({ requirements }) => ({ units, ...requirements })))

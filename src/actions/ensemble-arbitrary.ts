@@ -20,7 +20,7 @@ const all = (...parts: readonly Lines[]): Lines => fc.tuple(...parts).map((lines
 /** One or two of the values, each on a line of its own. */
 const option = (name: string, values: readonly string[]): Lines =>
   fc
-    .shuffledSubarray([...values], { minLength: 1, maxLength: Math.min(2, values.length) })
+    .shuffledSubarray([...values], { minLength: Math.min(1, values.length), maxLength: Math.min(2, values.length) })
     .map((some) => some.map((value) => `${name}=${value}`))
 
 const METADATA = option(
@@ -61,6 +61,8 @@ interface Style {
   readonly choosyOneIn: number
   /** Lines for fleet that all have. Left to itself fleet spreads units, and they never meet. */
   readonly alike: readonly string[]
+  /** Each speaks only of those before it. Else most that need each other do so in a circle, and never run. */
+  readonly isBuiltUp: boolean
 }
 
 const STYLES: fc.Arbitrary<Style> = fc.record({
@@ -68,6 +70,7 @@ const STYLES: fc.Arbitrary<Style> = fc.record({
   tiedOneIn: fc.constantFrom(1, 4, 12),
   choosyOneIn: fc.constantFrom(2, 6, 12),
   alike: sometimes(2, fc.constantFrom(['MachineMetadata=zone=a'], ['MachineMetadata=zone=b'])),
+  isBuiltUp: fc.boolean(),
 })
 
 const section = (name: string, lines: readonly string[]): readonly string[] =>
@@ -77,7 +80,7 @@ function textAmong(others: readonly string[], machines: readonly string[], style
   const roles = style.roles.map((role) => ({ weight: 2, arbitrary: role(others, machines) }))
   const forFleet = all(fc.oneof(fc.constant([]), ...roles), sometimes(style.choosyOneIn, METADATA))
   return fc
-    .tuple(sometimes(style.tiedOneIn, forSystemd(others)), FLAGS, forFleet)
+    .tuple(others.length === 0 ? all() : sometimes(style.tiedOneIn, forSystemd(others)), FLAGS, forFleet)
     .map(([unit, flags, fleet]) =>
       [
         ...section('Unit', unit),
@@ -96,9 +99,10 @@ export function ensemble(machines: readonly string[]): fc.Arbitrary<readonly Dra
   return fc.noBias(
     cast.chain(([names, style]) =>
       fc.tuple(
-        ...names.map((name, index) =>
-          textAmong(names.toSpliced(index, 1), machines, style).map((text) => ({ name, text })),
-        ),
+        ...names.map((name, index) => {
+          const others = style.isBuiltUp ? names.slice(0, index) : names.toSpliced(index, 1)
+          return textAmong(others, machines, style).map((text) => ({ name, text }))
+        }),
       ),
     ),
   )

@@ -52,3 +52,17 @@ test('a unit that another one has started comes with that one', () => {
   expect(new Set(drawn(ownUnits([app, LOGS, db]).in(topology).needing!))).toEqual(new Set([[db, app]]))
   expect(ownUnits([LOGS, db]).in(topology).needing).toBeUndefined()
 })
+
+test('a unit comes with all that must be on its machine, also by way of others', () => {
+  const beside = (name: string, ...peers: readonly string[]) => ({
+    name: `${name}.service`,
+    text: `[Service]\nExecStart=/usr/bin/app\n[X-Fleet]\n${peers.map((peer) => `MachineOf=${peer}.service\n`).join('')}`,
+  })
+  const podsOf = (...units: Parameters<typeof ownUnits>[0]) => {
+    const { pod } = ownUnits(units).in(topology)
+    return pod && new Set(drawn(pod).map((some) => some.map(({ name }) => name[0]).join('')))
+  }
+  expect(podsOf(beside('a'), beside('b', 'a'), beside('c', 'b', 'missing'), LOGS)).toEqual(new Set(['ab', 'abc']))
+  expect(podsOf(beside('a', 'b'), beside('b', 'a'))).toEqual(new Set(['ab', 'ba']))
+  expect(podsOf(beside('a'), LOGS)).toBeUndefined()
+})

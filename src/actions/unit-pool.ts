@@ -21,6 +21,8 @@ export interface UnitPool {
   readonly needing?: fc.Arbitrary<readonly [DrawnUnit, DrawnUnit]>
   /** Two instances of one template, whose file is the same and may mean something else for each. Absent: there are none. */
   readonly siblings?: fc.Arbitrary<readonly [DrawnUnit, DrawnUnit]>
+  /** A unit, last, with all that must be on its machine (`MachineOf`), and what those need there. Absent: none has peers. */
+  readonly pod?: fc.Arbitrary<readonly DrawnUnit[]>
   /** A few that speak of each other. Absent: nobody makes any up. */
   readonly ensemble?: fc.Arbitrary<readonly DrawnUnit[]>
   /** One that every machine runs. Absent: there is none. */
@@ -38,7 +40,7 @@ export const SAMPLE_UNITS: Units = {
     unit: drawnUnit(topology),
     changed: changedUnit(topology),
     conflicting: conflictingUnits,
-    ...pairsAmong(everyUnit(topology)),
+    ...groupsAmong(everyUnit(topology)),
     ...(fleetOf(topology).length > 0 && { ensemble: ensemble(fleetOf(topology)) }),
     everywhere: GLOBAL_UNIT,
   }),
@@ -75,12 +77,16 @@ function poolOf(units: readonly DrawnUnit[]): UnitPool {
         .tuple(fc.nat({ max: units.length - 1 }), fc.integer({ min: 1, max: units.length - 1 }))
         .map(([one, on]) => [units[one], units[(one + on) % units.length]] as [DrawnUnit, DrawnUnit]),
     }),
-    ...pairsAmong(units),
+    ...groupsAmong(units),
     ...(everywhere && { everywhere }),
   }
 }
 
-const pairsAmong = (units: readonly DrawnUnit[]) => ({ ...needingAmong(units), ...siblingsAmong(units) })
+const groupsAmong = (units: readonly DrawnUnit[]) => ({
+  ...needingAmong(units),
+  ...siblingsAmong(units),
+  ...podsAmong(units),
+})
 
 function needingAmong(units: readonly DrawnUnit[]): Pick<UnitPool, 'needing'> {
   const pairs = units.flatMap((unit) => {
@@ -88,6 +94,21 @@ function needingAmong(units: readonly DrawnUnit[]): Pick<UnitPool, 'needing'> {
     return units.flatMap((other) => (starts.includes(other.name) ? [[other, unit] as const] : []))
   })
   return pairs.length === 0 ? {} : { needing: fc.constantFrom(...pairs) }
+}
+
+/** Drawn one by one, three units that run only together are hardly ever all there. The more they are, the more often they are drawn. */
+function podsAmong(units: readonly DrawnUnit[]): Pick<UnitPool, 'pod'> {
+  const byName = new Map(units.map((unit) => [unit.name, unit]))
+  const peersOf = ({ name, text }: DrawnUnit): readonly DrawnUnit[] =>
+    text.includes('MachineOf')
+      ? requirementsOf(name, parseTypedUnitFile(text)).peers.flatMap((peer) => byName.get(peer) ?? [])
+      : []
+  const pods = units.flatMap((unit) => {
+    const pod = new Set([unit])
+    for (const each of pod) for (const peer of peersOf(each)) pod.add(peer)
+    return pod.size === 1 ? [] : { weight: (pod.size - 1) ** 2, arbitrary: fc.constant([...pod].toReversed()) }
+  })
+  return pods.length === 0 ? {} : { pod: fc.oneof(...pods) }
 }
 
 /** Each template as often as any other, however many instances it has. */

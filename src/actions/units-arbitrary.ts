@@ -64,6 +64,7 @@ function unitsFor(topology: Topology): readonly DrawnUnit[] {
     DB,
     runs('sidekick.service', 'MachineOf=db.service'),
     runs('follower.service', 'MachineOf=sidekick.service'),
+    runs('proxy.service', 'MachineOf=sidekick.service', 'MachineOf=db.service'),
     runs('ping.service', 'MachineOf=pong.service'),
     runs('pong.service', 'MachineOf=ping.service'),
     GLOBAL_UNIT,

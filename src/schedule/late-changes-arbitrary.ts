@@ -8,6 +8,7 @@ import { spare, sparing } from '../actions/set-max.ts'
 import { hasFleet, membersOf } from '../machine/topology.ts'
 import { afterBadRelease } from './bad-release-arbitrary.ts'
 import { below, inTurn, oneOf, scattered } from './chance.ts'
+import { leasesEnded } from './ended-leases-arbitrary.ts'
 import { changedWhileHeldUp, outlivesItsBoot, rebootedWhileHeldUp, takenBackAtOnce } from './held-up-arbitrary.ts'
 import {
   askedElsewhere,
@@ -111,6 +112,7 @@ const STORIES: readonly (readonly [Story, Share])[] = [
   [outlivesItsBoot, oneIn(16, 66)],
   [lostAfterAll, losingNoOther(oneIn(16, 67))],
   [byOldNews, oneIn(6, 69)],
+  [leasesEnded, oneIn(6, 69, 1)],
   [meanwhile, oneIn(4, 68)],
   [looked, oneIn(4, 65)],
   [relabelled, oneIn(16, 64, 4)],

@@ -12,7 +12,7 @@ const startedBy = (steps: readonly Step[]): readonly string[] =>
   steps.flatMap((step) => (step.do === 'start-unit' ? [step.unit] : []))
 
 /** Those that are likely to have a unit: of machines that have equally few, fleet takes the first. Losing another one shows little. */
-const busiest = (machines: readonly string[], { steps }: Schedule): readonly string[] =>
+export const busiest = (machines: readonly string[], { steps }: Schedule): readonly string[] =>
   machines.slice(0, Math.ceil(new Set(startedBy(steps)).size / 2))
 
 /**

@@ -138,13 +138,19 @@ function units(setting: Setting, pool: UnitPool): fc.Arbitrary<Workload> {
     fc.tuple(fc.nat({ max }), operations).map(([at, operation]) => ({ when: { at }, ...operation }))
   const known = fc.tuple(relatedIn(pool), fc.array(pool.unit, { maxLength: 2 })).map((drawn) => drawn.flat())
   const metadata = drawnOf(setting, 'set-metadata')
-  return fc.oneof({ weight: 2, arbitrary: known }, ...(pool.ensemble ? [pool.ensemble] : [])).chain((few) => {
-    const starts = few.map((unit) => within(tuning.callTimeoutMs, asked(fc.constant(unit), ['start-unit'])))
-    const change = asked(fc.constantFrom(...few), VERBS)
-    const more = [change, change, change, change, ...metadata, ...drawnOf(setting, 'compact')]
-    const later = fc.oneof({ weight: 7, arbitrary: change }, ...metadata)
-    return fc
-      .tuple(fc.tuple(...starts), fc.array(within(busyMs(setting), later), { maxLength: 6 }))
-      .map((steps) => ({ steps: steps.flat(), more }))
-  })
+  return fc
+    .oneof(
+      { weight: 5, arbitrary: known },
+      ...(pool.ensemble ? [{ weight: 3, arbitrary: pool.ensemble }] : []),
+      ...(pool.pod ? [pool.pod] : []),
+    )
+    .chain((few) => {
+      const starts = few.map((unit) => within(tuning.callTimeoutMs, asked(fc.constant(unit), ['start-unit'])))
+      const change = asked(fc.constantFrom(...few), VERBS)
+      const more = [change, change, change, change, ...metadata, ...drawnOf(setting, 'compact')]
+      const later = fc.oneof({ weight: 7, arbitrary: change }, ...metadata)
+      return fc
+        .tuple(fc.tuple(...starts), fc.array(within(busyMs(setting), later), { maxLength: 6 }))
+        .map((steps) => ({ steps: steps.flat(), more }))
+    })
 }
