@@ -37,6 +37,7 @@ export function expectedOf({ topology, steps, expect }: Schedule): Expected {
     revokes: byNumber(steps, (step) =>
       step.do === 'revoke-leases' ? registeredAs(topology, step.machine) : undefined,
     ),
+    removes: byNumber(steps, (step) => (step.do === 'remove-machine' ? step.machine : undefined)),
     configures: givenConfs(steps),
   }
 }

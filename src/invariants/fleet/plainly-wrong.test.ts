@@ -1,6 +1,6 @@
 // The judge's own reading of which units are to be where, in clusters that have come to rest.
 
-import { expect, test } from '@jest/globals'
+import { describe, expect, test } from '@jest/globals'
 import { settlingOf } from '../history/settling.ts'
 import { viewOf } from '../history/view.ts'
 import { FleetStory, GLOBAL, PLAIN, service } from './fleet-story-fixture.ts'
@@ -59,4 +59,24 @@ test('nor does it stay where its peer has left, or the metadata has changed', ()
   const zoned = () => placed(service('MachineMetadata=zone=a')).metadata('m1', 'zone', 'a').load(DB, 'm1')
   expect(wrong(zoned())).toBeUndefined()
   expect(wrong(zoned().metadata('m1', 'zone', 'b'))).toBe(`${DB} is on m1, whose metadata is not what it requires`)
+})
+
+describe('a unit that is shown as failed', () => {
+  const failed = (story: FleetStory) => story.shows(DB, 'm1', 'failed', 'failed')
+  const loaded = (targetState?: 'loaded') => placed(PLAIN, targetState).load(DB, 'm1').claim(DB, 'm1')
+
+  test('has not had its turn where nothing of it ever began', () =>
+    expect(wrong(failed(loaded()))).toBe(`${DB} is shown as failed on m1, where it was never let run`))
+
+  const told = (story: FleetStory) => {
+    story.say('m1.1', { kind: 'unit.failed', machine: 'm1', unit: DB, result: 'start-limit-hit', says: '' })
+    return story
+  }
+
+  test.each<[string, FleetStory]>([
+    ['it was seen to begin', loaded().shows(DB, 'm1', 'activating', 'start-pre')],
+    ['a process of it came up', loaded().up(DB, 'm1').down(DB, 'm1', 'exited with 1')],
+    ['its failure is told', told(loaded())],
+    ['it is only to be loaded', loaded('loaded')],
+  ])('may stay so where %s', (_, story) => expect(wrong(failed(story))).toBeUndefined())
 })

@@ -3,6 +3,7 @@
 
 import type { Job, Snapshot } from '../../fleet/snapshot.ts'
 import type { MachineId } from '../../history/event.ts'
+import { placeByFleetId, placeOf, timelinesOf } from './by-subject.ts'
 import { fleetAtEnd } from './fleet-at-end.ts'
 import { cameToRest, type Settling } from '../history/settling.ts'
 import type { View } from '../history/view.ts'
@@ -14,7 +15,11 @@ import { registryDuring, sharesId } from './registry-history.ts'
 export function plainlyWrong(view: View, { settle, judged }: Settling): string | undefined {
   const registry = cameToRest(view, settle) ? registryDuring(view, judged.at, judged.at).at(-1) : undefined
   if (registry?.leader === undefined || registry.unreadable.length > 0) return undefined
-  return stranded(view, registry) ?? (isPlain(registry) ? missing(view, registry) : replaced(registry))
+  return (
+    stranded(view, registry) ??
+    heldBack(view, registry) ??
+    (isPlain(registry) ? missing(view, registry) : replaced(registry))
+  )
 }
 
 /** What a unit requires has to hold for as long as it stays, and not only when it comes. */
@@ -33,6 +38,31 @@ function stranded(view: View, registry: Snapshot): string | undefined {
   }
   return undefined
 }
+
+/**
+ * A service that has failed may stay so. But one that its own machine kept from starting is shown as failed too, and has not had its
+ * turn: it was never seen to begin, no process of it came up, and nothing tells of a failure.
+ */
+function heldBack(view: View, registry: Snapshot): string | undefined {
+  for (const job of registry.jobs.values()) {
+    const { name: unit, targetState } = job
+    if (targetState !== 'launched' || !unit.endsWith('.service')) continue
+    for (const machine of placesOf(job, registry)) {
+      const place = placeOf({ unit, machine })
+      const [before, last] = [...statesOn(view, place).between(0, Infinity)].slice(-2)
+      if (before?.active !== 'inactive' || last?.active !== 'failed' || sharesId(view, machine)) continue
+      const since = before.at - view.tuning.callTimeoutMs
+      if ([upsOn, failuresOn].some((told) => told(view, place).hasBetween(since, Infinity))) continue
+      if (!fleetAtEnd(view).shows(machine, unit)) continue
+      return `${unit} is shown as failed on ${machine}, where it was never let run`
+    }
+  }
+  return undefined
+}
+
+const statesOn = timelinesOf('unit.state', placeOf)
+const upsOn = timelinesOf('unit.up', placeByFleetId)
+const failuresOn = timelinesOf('unit.failed', placeByFleetId)
 
 const placesOf = ({ unit, target }: Job, { machines }: Snapshot): readonly MachineId[] =>
   unit?.requirements.global ? [...machines.keys()] : target === undefined ? [] : [target]

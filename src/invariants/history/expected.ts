@@ -94,6 +94,8 @@ export interface Expected {
   readonly lingersMs: ReadonlyMap<number, number>
   /** The id in fleet's registry of the machine whose leases a step ends, by the step's number. */
   readonly revokes: ReadonlyMap<number, MachineId>
+  /** The machine that a step shuts down for good, by the step's number. */
+  readonly removes: ReadonlyMap<number, MachineId>
   /** What operators configure machines with, by the step's number. Undefined: nobody knows. */
   readonly configures: ReadonlyMap<number, GivenConf> | undefined
 }
@@ -114,5 +116,6 @@ export const NOTHING_EXPECTED: Expected = {
   slowWatches: new Map(),
   lingersMs: new Map(),
   revokes: new Map(),
+  removes: new Map(),
   configures: undefined,
 }

@@ -3,9 +3,15 @@ import { bootedWell } from '../history/booted-well.ts'
 import { machineOf, membersOf } from '../../machine/topology.ts'
 import { type Invariant, held, undecided, violated } from '../invariant.ts'
 import { clock } from '../history/clock.ts'
+import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
+import { eventsOf } from '../history/kinds.ts'
 import { hasQuorum } from '../history/quorum.ts'
 import { toleratedMs, settlingOf, UNSETTLED } from '../history/settling.ts'
-import type { Version } from '../history/view.ts'
+import { stoodStill } from '../history/stood-still.ts'
+import { toldBy } from '../history/told-by.ts'
+import type { Version, View } from '../history/view.ts'
+import type { Violation } from '../verdict.ts'
+import { explanations } from './explain.ts'
 
 /**
  * Judged at the end of settling. A slot may still be held then if it was taken, the boot was marked good, or the last fault
@@ -28,11 +34,13 @@ export const locksDrain: Invariant = {
       const last = versions.at(-1)
       for (const holder of last?.semaphore?.holders ?? []) {
         const goodSince = bootedWell(view, holder)
+        const heldSince = holding(versions, holder)
         if (goodSince === undefined) {
+          const wrong = takenAway(view, holder, heldSince)
+          if (wrong) return violated(wrong)
           slots-- // it has not returned: its slot is rightly kept
           continue
         }
-        const heldSince = holding(versions, holder)
         const still = `${holder} has booted well at ${clock(goodSince)} and still holds the slot that it took at ${clock(heldSince.event.at)}`
         const { soakMs = 0 } = machineOf(view.topology, holder) ?? {}
         const idleMs = judged.at - Math.max(goodSince, heldSince.event.at, settle.at) - soakMs
@@ -57,6 +65,22 @@ export const locksDrain: Invariant = {
     }
     return late === undefined ? held(slots) : undecided(late)
   },
+}
+
+/** A machine that is being removed has no reboot ahead, and nobody would give back a slot that it asks for then. */
+function takenAway(view: View, holder: MachineId, taken: Version): Violation | undefined {
+  const removed = eventsOf(view, 'operator.answered').findLast(
+    ({ step, outcome }) => outcome === 'ok' && view.expected.removes.get(step) === holder,
+  )
+  const asked = removed && explanations(view).find(({ version }) => version === taken)?.attempt?.begun
+  if (!removed || !asked || toldBy(asked) !== holder || asked.at <= removed.at + CLOCK_SLACK_MS) return undefined
+  const off = eventsOf(view, 'machine.off').find(({ machine, at }) => machine === holder && at >= removed.at)
+  if (off?.why !== 'shutdown' || off.at < asked.at || stoodStill(view, holder, removed.at, asked.at)) return undefined
+  return {
+    says: `${holder} asked for a slot at ${clock(asked.at)}, when it was being shut down for good, and is off with it.`,
+    at: taken.event.at,
+    events: [removed.id, asked.id, taken.event.id],
+  }
 }
 
 /** The version since which the machine has held its slot without a break. */
