@@ -195,6 +195,10 @@ const FLEET: Situations = {
       ),
   ],
   'leases that the store ends early': [12, some('revoke-leases')],
+  'a machine that is removed as it asks for the lock': [
+    1,
+    ({ steps }) => steps.some((step, at) => step.do === 'remove-machine' && steps[at - 1]?.do === 'ask-reboot'),
+  ],
   'a record that nobody can read': [4, (one) => some('garble-state')(one) || some('leave-garbage')(one)],
 }
 

@@ -1,5 +1,6 @@
 // Late changes (late-changes-arbitrary.ts) to schedules in which units run.
 
+import { reboots } from '../actions/ask-reboot.ts'
 import { LEAST_DELAY_MS } from '../faults/slowed.ts'
 import { firstFleetOf, membersOf } from '../machine/topology.ts'
 import { below, inTurn, oneOf } from './chance.ts'
@@ -157,5 +158,20 @@ export function leavesUnheard(schedule: Schedule, chance: number): readonly Step
       ...{ do: 'lose-answer', machine, calls: 'writes', applied: false, count: 1 + below(3, chance, 27) },
       forMs: callTimeoutMs,
     },
+  ]
+}
+
+/** A machine is removed for good while it is at the lock, over a slow line: what it has begun goes on for as long as it takes to leave. */
+export function leavesAtTheLock({ topology, tuning: { callTimeoutMs } }: Schedule, chance: number): readonly Step[] {
+  const [members, rebootable] = [membersOf(topology), reboots(topology)]
+  const workers = firstFleetOf(topology).filter((id) => !members.includes(id) && rebootable.includes(id))
+  const machine = oneOf(workers, chance, 98)
+  if (machine === undefined || workers.length < 2 || members.length === 0) return []
+  const at = below(8 * callTimeoutMs, chance, 99)
+  const delayMs = Math.max(LEAST_DELAY_MS, Math.floor(callTimeoutMs / 6))
+  return [
+    { when: { at }, do: 'slow-link', machine, delayMs, forMs: 2 * callTimeoutMs },
+    { when: { at: at + 3 * delayMs }, do: 'ask-reboot', machine },
+    { when: { at: at + 3 * delayMs + below(2 * delayMs, chance, 104) }, do: 'remove-machine', machine },
   ]
 }

@@ -6,6 +6,7 @@ import { relatedIn, type UnitPool } from '../actions/unit-pool.ts'
 import type { Setting } from '../machine/setting.ts'
 import { fleetOf, membersOf } from '../machine/topology.ts'
 import type { Tuning } from '../machine/tuning.ts'
+import { FEW_MACHINES } from './few-machines.ts'
 import { neededUnit } from './needed-unit-arbitrary.ts'
 import type { Step, TriggerEvent } from './schedule.ts'
 
@@ -20,7 +21,9 @@ export function unitGroup(setting: Setting, units: UnitPool): fc.Arbitrary<reado
     ...(more.length > 0 ? [{ weight: 2, arbitrary: exchangedUnheard(setting, units) }] : []),
     ...(units.needing ? [neededUnit(setting, units.needing)] : []),
     ...(more.length > 0 ? [askedWhileLost(setting, units)] : []),
-    ...(more.length > 0 && units.conflicting ? [displaced(setting, units.conflicting)] : []),
+    ...(more.length > 0 && units.conflicting
+      ? [displaced(setting, units.conflicting), { weight: 2, arbitrary: rivalOvertakes(setting, units.conflicting) }]
+      : []),
     ...(membersOf(setting.topology).length > 2 ? [askedAtLaggingMember(setting, units)] : []),
   )
 }
@@ -236,4 +239,38 @@ function displaced(setting: Setting, conflicting: NonNullable<UnitPool['conflict
         { when: { at: at + down + taken + again }, ...start(unit) },
       ]
     })
+}
+
+/**
+ * The write that places a unit is held up, whichever of the other machines leads, and a rival is started meanwhile. Whoever takes that
+ * write for failed decides anew without it.
+ */
+function rivalOvertakes(
+  setting: Setting,
+  conflicting: NonNullable<UnitPool['conflicting']>,
+): fc.Arbitrary<readonly Step[]> {
+  const { topology, tuning } = setting
+  const briefMs = Math.ceil(tuning.callTimeoutMs / 10)
+  return fc
+    .record({
+      // of units that wait together, fleet places the one with the first name first
+      units: conflicting.map((pair) => pair.toSorted((one, other) => (one.name < other.name ? 1 : -1))),
+      through: aMachine(setting),
+      at: begins(tuning),
+      laterMs: fc.integer({ min: AT_ONCE_MS, max: AT_ONCE_MS + briefMs }),
+      lateMs: fc.integer({ min: 3 * briefMs, max: 2 * tuning.callTimeoutMs }),
+    })
+    .map(({ units, through, at, laterMs, lateMs }) => [
+      ...units.map(({ name, text }, index): Step => ({
+        when: { at: at + index * laterMs },
+        ...{ do: 'start-unit', machine: through, unit: name, file: text },
+      })),
+      ...fleetOf(topology)
+        .filter((id) => id !== through)
+        .slice(0, FEW_MACHINES)
+        .map((machine): Step => ({
+          when: { at },
+          ...{ do: 'lose-answer', machine, calls: 'writes', applied: true, lateMs, count: 1, forMs: 2 * briefMs },
+        })),
+    ])
 }
