@@ -111,6 +111,21 @@ describe('one machine', () => {
     expect(t.manager.unit(UNIT)?.alive).toBe(true)
   })
 
+  test('a start that lacks the file of another unit is seldom tried again, and at once when the file comes', () => {
+    const t = alone()
+    const tries = () => t.m0.told.filter(({ kind }) => kind === 'unit.task-failed').length
+    t.manager.failures.set(`start ${UNIT}`, 'Unit b.service not found.')
+    t.create(UNIT, 'launched', GLOBAL)
+    t.pass(2000)
+    const atFirst = tries()
+    t.pass(60_000) // 120 intervals
+    expect(tries() - atFirst).toBe(2)
+    t.manager.failures.clear()
+    t.create('b.service', 'loaded', fileOf('h', 'Global=true\n'))
+    t.pass(100)
+    expect(t.manager.unit(UNIT)?.alive).toBe(true)
+  })
+
   test('a unit waits until what it conflicts with has stopped', () => {
     const t = withUnit()
     t.manager.slow.add(UNIT)

@@ -38,10 +38,18 @@ export function* fleetAgent(parts: FleetParts, rules: AgentRules = AGENT_RULES):
     const asked = [...memory.asked].join(' ')
     if (asked !== said) yield* wakeUp(memory.publish)
     said = asked
-    // as long as nothing changes, and nothing is left to do, a pass would find nothing
-    yield* receive(memory.wake, memory.retryNeeded ? parts.config.tuning.agentIntervalMs : Infinity)
+    yield* receive(memory.wake, intervalsToNextPass(memory) * parts.config.tuning.agentIntervalMs)
   }
 }
+
+/**
+ * As long as nothing changes, and nothing is left to do, a pass would find nothing. A missing file comes with a change, so a
+ * start that waits for one is asked for again only now and then, which keeps it in the log.
+ */
+const intervalsToNextPass = ({ retryNeeded, lacksFile }: AgentMemory): number =>
+  retryNeeded ? 1 : lacksFile ? INTERVALS_WITHOUT_FILE : Infinity
+
+const INTERVALS_WITHOUT_FILE = 60
 
 /** A change that does not concern the machine gives the next pass nothing to do that the last one did not find. */
 const isIdle = ({ retryNeeded, releasing, attempts }: AgentMemory): boolean =>
@@ -50,6 +58,7 @@ const isIdle = ({ retryNeeded, releasing, attempts }: AgentMemory): boolean =>
 function* pass(parts: FleetParts, memory: AgentMemory, rules: AgentRules): Program<void> {
   const { cache, session, manager, config } = parts
   memory.retryNeeded = false
+  memory.lacksFile = false
   memory.attempts.prune(yield* now())
   const { snapshot } = cache
   noteFiles(memory, manager.units(), snapshot)

@@ -44,6 +44,8 @@ export interface AgentMemory {
   filesChanged: boolean
   /** The last pass left something undone: the next one follows after `agentIntervalMs`, even if nothing changes. */
   retryNeeded: boolean
+  /** In the last pass a unit could not be started since the file of one that it requires is not there. */
+  lacksFile: boolean
   readonly attempts: Attempts
   readonly wake: Wake
   /** Wakes the publisher: a unit's published state depends on whether this agent has started it. */
@@ -65,6 +67,7 @@ export const freshMemory = (): AgentMemory => ({
   inherited: new Set(),
   filesChanged: true,
   retryNeeded: false,
+  lacksFile: false,
   attempts: new Attempts(),
   wake: new Mailbox(),
   publish: new Mailbox(),

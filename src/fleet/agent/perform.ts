@@ -3,6 +3,7 @@
 
 import { now, type Outcome, type Program } from '../../runtime/operation.ts'
 import type { FleetParts } from '../daemon.ts'
+import { missingIn } from '../manager/not-found.ts'
 import { desiredOn } from '../placement/desired.ts'
 import type { Snapshot } from '../snapshot.ts'
 import type { Unit, UnitName } from '../unit.ts'
@@ -55,7 +56,9 @@ function* performUnitTask(
     else memory.attempts.succeeded(keyOf(task))
     return
   }
-  memory.retryNeeded = true
+  const missing = missingIn(failure)
+  if (missing !== undefined && missing !== task.name) memory.lacksFile = true
+  else memory.retryNeeded = true
   memory.attempts.failed(keyOf(task), retryAt)
   yield* taskFailed(parts, task.name, task.kind, failure)
 }

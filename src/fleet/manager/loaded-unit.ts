@@ -3,6 +3,7 @@
 import type { Program } from '../../runtime/operation.ts'
 import type { UnitName } from '../unit.ts'
 import type { ManagedUnit, SystemdState } from './manager.ts'
+import { notFound } from './not-found.ts'
 import { areMet } from './read/conditions.ts'
 import { type Definition, definitionOf, type ReadOn, type Unusable } from './read/definition.ts'
 import type { ReadFile } from './read/read-file.ts'
@@ -54,7 +55,7 @@ export class LoadedUnit {
 
   /** Why it cannot be started. */
   problem(): string | undefined {
-    if (!this.#read) return `Unit ${this.name} not found.`
+    if (!this.#read) return notFound(this.name)
     if (this.#read.kind !== 'bad-setting') return undefined
     return `Unit ${this.name} has a bad unit file setting: ${this.#read.reason}.`
   }

@@ -1,3 +1,4 @@
+import { missingIn } from '../../fleet/manager/not-found.ts'
 import { desiredOn } from '../../fleet/placement/desired.ts'
 import type { EventOf } from '../../history/event.ts'
 import { held, type Invariant, violated } from '../invariant.ts'
@@ -31,7 +32,7 @@ export const filesBeforeStarts: Invariant = {
  * gone, or has come again, it may not have heard yet.
  */
 function isForWantOfFile(view: View, { at, unit, machine, why }: EventOf<'unit.task-failed'>): boolean {
-  const missing = /(\S+) not found\.$/.exec(why)?.[1]
+  const missing = missingIn(why)
   if (missing === undefined) return false
   if (missing === unit) return true
   let wasThere = false

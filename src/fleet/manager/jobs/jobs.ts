@@ -6,6 +6,7 @@
 import { fail, ok, type Outcome, type Program } from '../../../runtime/operation.ts'
 import type { UnitName } from '../../unit.ts'
 import type { LoadedUnit } from '../loaded-unit.ts'
+import { notFound } from '../not-found.ts'
 import { Links } from './links.ts'
 import { type JobKind, type Plan, planStart, planStop } from './plan.ts'
 
@@ -98,7 +99,7 @@ export class Jobs {
 
   #problem(name: UnitName): string | undefined {
     const unit = this.#unit(name)
-    return unit && !unit.leaving ? unit.problem() : `Unit ${name} not found.`
+    return unit && !unit.leaving ? unit.problem() : notFound(name)
   }
 
   /** New jobs take the place of old ones. */

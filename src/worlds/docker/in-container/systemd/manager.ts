@@ -5,6 +5,7 @@ import { mkdirSync } from 'node:fs'
 import { setTimeout as pause } from 'node:timers/promises'
 import { Deadlines } from '../../../../fleet/manager/deadlines.ts'
 import type { Answers, ManagedUnit, RunningManager, Until } from '../../../../fleet/manager/manager.ts'
+import { notFound } from '../../../../fleet/manager/not-found.ts'
 import { queueJob } from '../../../../fleet/manager/processes.ts'
 import { readFile } from '../../../../fleet/manager/read/read-file.ts'
 import type { UnitName } from '../../../../fleet/unit.ts'
@@ -118,7 +119,7 @@ export class SystemdManager implements RunningManager {
     const queued = yield* queueJob()
     if (queued.kind !== 'ok') return queued
     const unit = this.#unitFor(name)
-    if (!unit) return fail(`Unit ${name} not found.`)
+    if (!unit) return fail(notFound(name))
     if ((yield* now()) >= this.#deadlines.until(name)) return fail(`Unit ${name} is past its deadline.`)
     unit.starting = true
     this.#changed()
