@@ -82,27 +82,27 @@ function poolOf(units: readonly DrawnUnit[]): UnitPool {
   }
 }
 
-const groupsAmong = (units: readonly DrawnUnit[]) => ({
-  ...needingAmong(units),
-  ...siblingsAmong(units),
-  ...podsAmong(units),
-})
+/** The options of each unit. */
+type Parsed = ReadonlyMap<DrawnUnit, ReturnType<typeof parseTypedUnitFile>>
 
-function needingAmong(units: readonly DrawnUnit[]): Pick<UnitPool, 'needing'> {
+function groupsAmong(units: readonly DrawnUnit[]): Pick<UnitPool, 'needing' | 'siblings' | 'pod'> {
+  const parsed: Parsed = new Map(units.map((unit) => [unit, parseTypedUnitFile(unit.text)]))
+  return { ...needingAmong(units, parsed), ...siblingsAmong(units), ...podsAmong(units, parsed) }
+}
+
+function needingAmong(units: readonly DrawnUnit[], parsed: Parsed): Pick<UnitPool, 'needing'> {
   const pairs = units.flatMap((unit) => {
-    const { starts } = tiesOf({ name: unit.name, options: parseTypedUnitFile(unit.text) })
+    const { starts } = tiesOf({ name: unit.name, options: parsed.get(unit) ?? [] })
     return units.flatMap((other) => (starts.includes(other.name) ? [[other, unit] as const] : []))
   })
   return pairs.length === 0 ? {} : { needing: fc.constantFrom(...pairs) }
 }
 
 /** Drawn one by one, three units that run only together are hardly ever all there. The more they are, the more often they are drawn. */
-function podsAmong(units: readonly DrawnUnit[]): Pick<UnitPool, 'pod'> {
+function podsAmong(units: readonly DrawnUnit[], parsed: Parsed): Pick<UnitPool, 'pod'> {
   const byName = new Map(units.map((unit) => [unit.name, unit]))
-  const peersOf = ({ name, text }: DrawnUnit): readonly DrawnUnit[] =>
-    text.includes('MachineOf')
-      ? requirementsOf(name, parseTypedUnitFile(text)).peers.flatMap((peer) => byName.get(peer) ?? [])
-      : []
+  const peersOf = (unit: DrawnUnit): readonly DrawnUnit[] =>
+    requirementsOf(unit.name, parsed.get(unit) ?? []).peers.flatMap((peer) => byName.get(peer) ?? [])
   const pods = units.flatMap((unit) => {
     const pod = new Set([unit])
     for (const each of pod) for (const peer of peersOf(each)) pod.add(peer)

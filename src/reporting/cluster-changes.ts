@@ -1,7 +1,7 @@
 // What each event of a history changed in the cluster: so a page can show the whole of it at any instant, by carrying out the
 // changes up to there. Whoever carries them out need not know what an event means.
 
-import { decodeLeader } from '../fleet/registry/codecs.ts'
+import { leaderIn } from '../fleet/registry/codecs.ts'
 import { JOBS, LEADER_KEY } from '../fleet/registry/keys.ts'
 import { parseKey } from '../fleet/registry/parse-key.ts'
 import type { Event, EventOf, MachineId } from '../history/event.ts'
@@ -96,7 +96,8 @@ function changesBy(event: Event, managed: Managed): readonly Changed[] {
 
 function stored(event: EventOf<'store.put' | 'store.deleted'>): readonly Changed[] {
   const value = event.kind === 'store.put' ? event.value : undefined
-  if (event.key === LEADER_KEY) return [{ field: 'engine', value: value === undefined ? undefined : leaderIn(value) }]
+  if (event.key === LEADER_KEY)
+    return [{ field: 'engine', value: value === undefined ? undefined : (leaderIn(value) ?? 'unreadable') }]
   const subject = event.key.startsWith(JOBS) ? parseKey(event.key) : undefined
   if (subject?.kind !== 'job') return []
   const unit = subject.name
@@ -109,14 +110,6 @@ function stored(event: EventOf<'store.put' | 'store.deleted'>): readonly Changed
       return [{ unit, field: 'wanted', value }]
     case 'object':
       return value === undefined ? [{ unit, field: 'wanted', value: undefined }] : []
-  }
-}
-
-function leaderIn(record: string): string {
-  try {
-    return decodeLeader(LEADER_KEY, record).machine
-  } catch {
-    return 'unreadable'
   }
 }
 

@@ -11,7 +11,7 @@ import { putUnit, wishOf } from '../../fleet/api/unit-put.ts'
 import { destroy } from '../../fleet/api/units.ts'
 import { serialiseUnitFile, roundTripProblem } from '../../fleet/unit-file/serialise.ts'
 import type { MachineId } from '../../history/event.ts'
-import type { Topology } from '../../machine/topology.ts'
+import { registeredAs, type Topology } from '../../machine/topology.ts'
 import { parseOrder, ScheduleInvalid } from '../../schedule/codec.ts'
 import type { Step } from '../../schedule/schedule.ts'
 
@@ -73,7 +73,7 @@ function changed(request: ApiRequest, through: MachineId, { topology }: Asked): 
   const [change, ...more] = changesOf(request)
   if (change === undefined || more.length > 0) return undefined
   const { key, value = null } = change
-  const machine = topology.machines.find(({ id, fleet }) => (fleet?.id ?? id) === change.machine)?.id
+  const machine = topology.machines.find(({ id }) => registeredAs(topology, id) === change.machine)?.id
   if (machine === undefined) return undefined
   return { do: 'set-metadata', machine, ...(machine !== through && { through }), key, value }
 }

@@ -3,7 +3,7 @@
 
 import { now, type Outcome, type Program } from '../../runtime/operation.ts'
 import type { FleetParts } from '../daemon.ts'
-import { missingIn } from '../manager/not-found.ts'
+import { missingIn } from '../manager/read/not-found.ts'
 import { desiredOn } from '../placement/desired.ts'
 import type { Snapshot } from '../snapshot.ts'
 import type { Unit, UnitName } from '../unit.ts'

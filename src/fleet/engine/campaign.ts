@@ -7,11 +7,12 @@
 // leads. fleet took a lease over without that wait, and two engines were at work (coreos/fleet #924, #933).
 
 import { now, type Program } from '../../runtime/operation.ts'
-import { type KeyValue, leaseTimeToLive, type RangeAnswer, txn } from '../../store/contract.ts'
+import { type KeyValue, leaseTimeToLive, txn } from '../../store/contract.ts'
 import { ENGINE_VERSION, type FleetConfig } from '../config.ts'
 import { decodeEngineVersion, decodeLeader, encodeLeader, type LeaderRecord } from '../registry/codecs.ts'
-import { RecordUnreadable } from '../registry/fields.ts'
+import { ifReadable } from '../registry/fields.ts'
 import { ENGINE_VERSION_KEY, LEADER_KEY } from '../registry/keys.ts'
+import { readKeys } from '../registry/read-keys.ts'
 import { ensureLease, isGone, type LeaseHolder } from '../session/held-lease.ts'
 import type { EngineRules } from './rules.ts'
 import { isOutdated, type Term } from './term.ts'
@@ -34,22 +35,15 @@ export interface Candidate extends LeaseHolder {
 const UNSURE: Campaign = { kind: 'unsure' }
 
 export function* campaign(config: FleetConfig, rules: EngineRules, candidate: Candidate): Program<Campaign> {
-  const read = yield* txn({
-    compares: [],
-    then: [
-      { kind: 'range', key: LEADER_KEY },
-      { kind: 'range', key: ENGINE_VERSION_KEY },
-    ],
-    otherwise: [],
-  })
+  const read = yield* readKeys(LEADER_KEY, ENGINE_VERSION_KEY)
   if (read.kind !== 'ok') return UNSURE
-  const [leader, version] = read.value.answers.map((answer) => (answer as RangeAnswer).kvs[0]) // both are ranges
-  const engines = readable(() => (version === undefined ? 0 : decodeEngineVersion(version.key, version.value)))
+  const [leader, version] = read.value
+  const engines = ifReadable(() => (version === undefined ? 0 : decodeEngineVersion(version.key, version.value)))
   if (engines === undefined || isOutdated(engines)) return { kind: 'outdated' }
   if (leader !== undefined) {
     const { lease } = candidate
     if (lease !== undefined && leader.lease === lease.id) return leads(candidate, leader.createRevision)
-    const record = readable(() => decodeLeader(leader.key, leader.value))
+    const record = ifReadable(() => decodeLeader(leader.key, leader.value))
     if (record === undefined || !rules.mayLead(record, ownRecord(config))) {
       return { kind: 'follows', createRevision: leader.createRevision }
     }
@@ -60,16 +54,6 @@ export function* campaign(config: FleetConfig, rules: EngineRules, candidate: Ca
 }
 
 const ownRecord = ({ machine }: FleetConfig): LeaderRecord => ({ machine, version: ENGINE_VERSION })
-
-/** Undefined: the record cannot be read. */
-function readable<T>(decoded: () => T): T | undefined {
-  try {
-    return decoded()
-  } catch (error) {
-    if (error instanceof RecordUnreadable) return undefined
-    throw error
-  }
-}
 
 /** Removes the present leader's key; false: the key has changed meanwhile, or the outcome is unknown. */
 function* depose(leader: KeyValue, record: LeaderRecord, rules: EngineRules, candidate: Candidate): Program<boolean> {

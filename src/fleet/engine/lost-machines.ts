@@ -7,10 +7,11 @@
 import type { MachineId } from '../../history/event.ts'
 import type { Mailbox } from '../../runtime/mailbox.ts'
 import { now, type Program, receive, sleepUntil } from '../../runtime/operation.ts'
-import { type Compare, type RangeAnswer, txn } from '../../store/contract.ts'
+import { type Compare, txn } from '../../store/contract.ts'
 import { claimsOf } from '../placement/claims-of.ts'
 import { interestIn } from '../registry/interest.ts'
 import { jobKey, lastPresenceKey, LEADER_KEY, presenceKey } from '../registry/keys.ts'
+import { readKeys } from '../registry/read-keys.ts'
 import type { Snapshot } from '../snapshot.ts'
 import type { EngineParts } from './leadership.ts'
 import type { EngineRules } from './rules.ts'
@@ -69,13 +70,9 @@ export function* giveUpLost(
 
 /** Undefined: the machine is present, or the store did not answer. */
 function* absenceOf(machine: MachineId, keepsForMs: number): Program<Absence | undefined> {
-  const read = yield* txn({
-    compares: [],
-    then: [presenceKey(machine), lastPresenceKey(machine)].map((key) => ({ kind: 'range', key })),
-    otherwise: [],
-  })
+  const read = yield* readKeys(presenceKey(machine), lastPresenceKey(machine))
   if (read.kind !== 'ok') return undefined
-  const [there, last] = read.value.answers.map((answer) => (answer as RangeAnswer).kvs[0]) // both are ranges
+  const [there, last] = read.value
   if (there !== undefined) return undefined
   return { said: last?.modRevision ?? 0, until: (yield* now()) + keepsForMs }
 }

@@ -3,7 +3,7 @@
 import type { Program } from '../../runtime/operation.ts'
 import type { UnitName } from '../unit.ts'
 import type { ManagedUnit, SystemdState } from './manager.ts'
-import { notFound } from './not-found.ts'
+import { notFound } from './read/not-found.ts'
 import { areMet } from './read/conditions.ts'
 import { type Definition, definitionOf, type ReadOn, type Unusable } from './read/definition.ts'
 import type { ReadFile } from './read/read-file.ts'

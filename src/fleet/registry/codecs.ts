@@ -6,7 +6,8 @@
 import type { MachineId } from '../../history/event.ts'
 import type { FleetMachine } from '../snapshot.ts'
 import { TARGET_STATES, type TargetState, type UnitName } from '../unit.ts'
-import { Fields, RecordUnreadable } from './fields.ts'
+import { Fields, ifReadable, RecordUnreadable } from './fields.ts'
+import { LEADER_KEY } from './keys.ts'
 
 /** What a job's object holds. `text` is stored as it was given. */
 export interface JobObject {
@@ -105,6 +106,10 @@ export function decodeLeader(key: string, record: string): LeaderRecord {
   const fields = Fields.of(key, record)
   return { machine: fields.text('MachineID'), version: fields.natural('Version') }
 }
+
+/** The machine that the leader's record names; undefined: it cannot be read. */
+export const leaderIn = (record: string): MachineId | undefined =>
+  ifReadable(() => decodeLeader(LEADER_KEY, record).machine)
 
 /**
  * Reads the engine's version, which is stored as its decimal digits.

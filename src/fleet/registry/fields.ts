@@ -12,6 +12,16 @@ export class RecordUnreadable extends Error {
   }
 }
 
+/** Undefined: the record cannot be read. */
+export function ifReadable<T>(decoded: () => T): T | undefined {
+  try {
+    return decoded()
+  } catch (error) {
+    if (error instanceof RecordUnreadable) return undefined
+    throw error
+  }
+}
+
 /** Every reader throws RecordUnreadable where the field is not there, or is something else. */
 export class Fields {
   readonly #key: string

@@ -2,25 +2,21 @@
 
 import type { MachineId } from '../../history/event.ts'
 import { ok, type Outcome, type Program } from '../../runtime/operation.ts'
-import { type KeyValue, leaseRevoke, type RangeAnswer, txn } from '../../store/contract.ts'
-import { decodeLeader } from './codecs.ts'
-import { RecordUnreadable } from './fields.ts'
+import { leaseRevoke } from '../../store/contract.ts'
+import { leaderIn } from './codecs.ts'
 import { LEADER_KEY, presenceKey } from './keys.ts'
+import { readKeys } from './read-keys.ts'
 
 export type Revoked = 'session' | 'lead'
 
 /** Ends the lease of the machine's session, and that of its engine if it leads. Says which there were. */
 export function* revokeLeasesOf(machine: MachineId): Program<Outcome<readonly Revoked[]>> {
-  const read = yield* txn({
-    compares: [],
-    then: [presenceKey(machine), LEADER_KEY].map((key) => ({ kind: 'range', key })),
-    otherwise: [],
-  })
+  const read = yield* readKeys(presenceKey(machine), LEADER_KEY)
   if (read.kind !== 'ok') return { ...read, kind: 'fail' } // a read changes nothing, whatever became of it
-  const [presence, leader] = read.value.answers.map((answer) => (answer as RangeAnswer).kvs[0]) // both are ranges
+  const [presence, leader] = read.value
   const held = [
     ['session', presence?.lease],
-    ['lead', leader && leads(machine, leader) ? leader.lease : undefined],
+    ['lead', leader && leaderIn(leader.value) === machine ? leader.lease : undefined],
   ] as const
   const revoked: Revoked[] = []
   for (const [what, lease] of held) {
@@ -31,13 +27,4 @@ export function* revokeLeasesOf(machine: MachineId): Program<Outcome<readonly Re
     else if (revoked.length === 0) return answer
   }
   return ok(revoked)
-}
-
-function leads(machine: MachineId, { key, value }: KeyValue): boolean {
-  try {
-    return decodeLeader(key, value).machine === machine
-  } catch (error) {
-    if (error instanceof RecordUnreadable) return false
-    throw error
-  }
 }

@@ -20,13 +20,13 @@ import {
   type LeaseId,
   leaseRevoke,
   range,
-  type RangeAnswer,
   txn,
 } from '../../store/contract.ts'
 import { FLEET_VERSION, type FleetConfig } from '../config.ts'
 import { decodeMachine, encodeMachine } from '../registry/codecs.ts'
-import { RecordUnreadable } from '../registry/fields.ts'
+import { ifReadable } from '../registry/fields.ts'
 import { lastPresenceKey, presenceKey } from '../registry/keys.ts'
+import { readKeys } from '../registry/read-keys.ts'
 import type { FleetMachine } from '../snapshot.ts'
 import { ensureLease, isGone, type LeaseHolder } from './held-lease.ts'
 
@@ -42,13 +42,9 @@ const UNSURE: Registration = { kind: 'unsure' }
 /** @param givenUp the `lostAs` of another host that has been lost for so long that it runs nothing any more */
 export function* register(config: FleetConfig, holder: LeaseHolder, givenUp?: number): Program<Registration> {
   const { machine } = config
-  const read = yield* txn({
-    compares: [],
-    then: [presenceKey(machine), lastPresenceKey(machine)].map((key) => ({ kind: 'range', key })),
-    otherwise: [],
-  })
+  const read = yield* readKeys(presenceKey(machine), lastPresenceKey(machine))
   if (read.kind !== 'ok') return UNSURE
-  const [there, last] = read.value.answers.map((answer) => (answer as RangeAnswer).kvs[0]) // both are ranges
+  const [there, last] = read.value
   const found = there ?? (last?.modRevision === givenUp ? undefined : last)
   if (found !== undefined) {
     if (holder.lease !== undefined && found.lease === holder.lease.id)
@@ -117,12 +113,7 @@ type Owner =
 
 /** A presence that cannot be read counts as another host's. */
 function ownerOf(kv: KeyValue, { machine, host, boot }: FleetConfig): Owner {
-  try {
-    const there = decodeMachine(kv.key, machine, kv.value)
-    if (there.host !== host) return { kind: 'other', host: there.host }
-    return there.boot > boot ? { kind: 'later' } : { kind: 'own', session: there.session }
-  } catch (error) {
-    if (error instanceof RecordUnreadable) return { kind: 'other', host: 'unknown' }
-    throw error
-  }
+  const there = ifReadable(() => decodeMachine(kv.key, machine, kv.value))
+  if (there?.host !== host) return { kind: 'other', host: there?.host ?? 'unknown' }
+  return there.boot > boot ? { kind: 'later' } : { kind: 'own', session: there.session }
 }

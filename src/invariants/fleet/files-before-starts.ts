@@ -1,4 +1,4 @@
-import { missingIn } from '../../fleet/manager/not-found.ts'
+import { missingIn } from '../../fleet/manager/read/not-found.ts'
 import { desiredOn } from '../../fleet/placement/desired.ts'
 import type { EventOf } from '../../history/event.ts'
 import { held, type Invariant, violated } from '../invariant.ts'

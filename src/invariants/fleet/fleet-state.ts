@@ -5,7 +5,7 @@ import type { Event, EventOf, MachineId } from '../../history/event.ts'
 import { concernedBy } from '../../fleet/placement/concerns.ts'
 import { Planner } from '../../fleet/placement/planner.ts'
 import { decodeMachine } from '../../fleet/registry/codecs.ts'
-import { RecordUnreadable } from '../../fleet/registry/fields.ts'
+import { ifReadable } from '../../fleet/registry/fields.ts'
 import { parseKey } from '../../fleet/registry/parse-key.ts'
 import type { Snapshot } from '../../fleet/snapshot.ts'
 import type { Topology } from '../../machine/topology.ts'
@@ -238,11 +238,5 @@ export class FleetState {
 }
 
 /** The machine that a presence is of; undefined: nobody can read it. */
-function hostIn({ key, value }: EventOf<'store.put'>, id: MachineId): MachineId | undefined {
-  try {
-    return decodeMachine(key, id, value).host
-  } catch (error) {
-    if (error instanceof RecordUnreadable) return undefined
-    throw error
-  }
-}
+const hostIn = ({ key, value }: EventOf<'store.put'>, id: MachineId): MachineId | undefined =>
+  ifReadable(() => decodeMachine(key, id, value).host)

@@ -4,7 +4,7 @@ import { PREFIX } from '../../fleet/registry/keys.ts'
 import type { Snapshot } from '../../fleet/snapshot.ts'
 import type { Unit } from '../../fleet/unit.ts'
 import type { MachineId } from '../../history/event.ts'
-import { machineOf, type Topology } from '../../machine/topology.ts'
+import { machineOf, registeredAs, type Topology } from '../../machine/topology.ts'
 import { isCalm } from '../history/calm.ts'
 import { memoised } from '../history/memo.ts'
 import { RegistryVersions } from './registry-version.ts'
@@ -79,8 +79,7 @@ export function versionsSince(view: View, revision: number, until: number): Regi
 
 /** The id under which a machine's fleet is registered; undefined: it runs none. */
 export function fleetIdOf({ topology }: Pick<View, 'topology'>, machine: MachineId): MachineId | undefined {
-  const { fleet } = machineOf(topology, machine) ?? {}
-  return fleet && (fleet.id ?? machine)
+  return machineOf(topology, machine)?.fleet && registeredAs(topology, machine)
 }
 
 /** The ids under which more than one machine is registered. */

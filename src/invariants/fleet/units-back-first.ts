@@ -1,5 +1,3 @@
-import { decodeUnitState } from '../../fleet/registry/codecs.ts'
-import { RecordUnreadable } from '../../fleet/registry/fields.ts'
 import { stateKey } from '../../fleet/registry/keys.ts'
 import type { Job, Snapshot } from '../../fleet/snapshot.ts'
 import type { Unit } from '../../fleet/unit.ts'
@@ -16,6 +14,7 @@ import { type OfUnit, placeByFleetId, placeOf, registeredAt, timelinesOf } from 
 import { copiesAt } from './copies.ts'
 import { hasPlaceFor, isPlain, isToHavePlace } from './places.ts'
 import { fleetIdOf, registryAsOf, registryDuring, sharesId } from './registry-history.ts'
+import { saysSilent } from './why-not-run.ts'
 
 /**
  * The next machine reboots as soon as this boot is good: if its units have yet to start, they are down on both. Only those are looked at that
@@ -142,16 +141,7 @@ function isStarting(view: View, place: OfUnit, from: number, until: number): boo
   if (first?.process !== up.process || first.at <= until + CLOCK_SLACK_MS) return false
   const key = stateKey(place.unit, place.machine)
   const said = view.writes.findLast((write) => write.key === key && write.at <= until)
-  return said?.kind === 'store.put' && said.at >= up.at && isSilent(said, place)
-}
-
-function isSilent({ key, value }: EventOf<'store.put'>, { unit, machine }: OfUnit): boolean {
-  try {
-    return decodeUnitState(key, unit, machine, value).silent === true
-  } catch (error) {
-    if (error instanceof RecordUnreadable) return false
-    throw error
-  }
+  return said?.kind === 'store.put' && said.at >= up.at && saysSilent(said, place)
 }
 
 function hasComeUp(view: View, place: OfUnit, from: number, until: number): boolean {

@@ -2,7 +2,7 @@
 
 import { STATES } from '../../fleet/registry/keys.ts'
 import { decodeUnitState } from '../../fleet/registry/codecs.ts'
-import { RecordUnreadable } from '../../fleet/registry/fields.ts'
+import { ifReadable } from '../../fleet/registry/fields.ts'
 import { parseKey } from '../../fleet/registry/parse-key.ts'
 import type { EventOf } from '../../history/event.ts'
 import { eventsAmong, eventsOf } from '../history/kinds.ts'
@@ -52,14 +52,8 @@ const silentUnits = memoised((view): ReadonlySet<string> => {
   return silent
 })
 
-function saysSilent(
+/** Whether a machine says by this write of a unit's state that the unit does not answer. */
+export const saysSilent = (
   { key, value }: EventOf<'store.put'>,
   { unit, machine }: { readonly unit: string; readonly machine: string },
-): boolean {
-  try {
-    return decodeUnitState(key, unit, machine, value).silent === true
-  } catch (error) {
-    if (error instanceof RecordUnreadable) return false
-    throw error
-  }
-}
+): boolean => ifReadable(() => decodeUnitState(key, unit, machine, value).silent) === true

@@ -6,7 +6,7 @@ import type { EventOf } from '../../history/event.ts'
 import { eventsAmong, eventsOf } from './kinds.ts'
 import { leavesFrom } from './leaving.ts'
 import { memoised } from './memo.ts'
-import { revocationsIn } from './revocations.ts'
+import { revokedBetween } from './revocations.ts'
 import { Spans } from './spans.ts'
 import type { View } from './view.ts'
 
@@ -29,9 +29,6 @@ export const disturbedSince = (view: View, from: number, until: number): number 
     from,
     ...[...disturbances(view).around(until, from), ...revokedBetween(view, from, until)].map((each) => each.from),
   )
-
-const revokedBetween = (view: View, from: number, until: number): readonly Disturbance[] =>
-  revocationsIn(view).filter((each) => each.from <= until && from <= each.until)
 
 const TELLING = [
   ...(['step.applied', 'step.witnessed'] as const),

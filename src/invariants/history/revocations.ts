@@ -13,7 +13,7 @@ export interface Revocation {
   readonly until: number
 }
 
-export const revocationsIn = memoised((view): readonly Revocation[] => {
+const revocationsIn = memoised((view): readonly Revocation[] => {
   const { revokes } = view.expected
   if (revokes.size === 0) return []
   const { callTimeoutMs, fleet } = view.tuning
@@ -25,6 +25,10 @@ export const revocationsIn = memoised((view): readonly Revocation[] => {
   })
 })
 
+/** Those that a machine had not got over at some time between two instants. */
+export const revokedBetween = (view: View, from: number, until: number): readonly Revocation[] =>
+  revocationsIn(view).filter((each) => each.from <= until && from <= each.until)
+
 /** Whether that is why the machine may lose a session then, or begin one. */
 export const wasRevoked = (view: View, machine: MachineId, at: number): boolean =>
-  revocationsIn(view).some((each) => each.machine === machine && each.from <= at && at <= each.until)
+  revokedBetween(view, at, at).some((each) => each.machine === machine)

@@ -1,7 +1,7 @@
 // The lane of the fleet: whose engine leads, and how many units run of those that are to run.
 
 import type { Event, MachineId } from '../../history/event.ts'
-import { decodeLeader } from '../../fleet/registry/codecs.ts'
+import { leaderIn } from '../../fleet/registry/codecs.ts'
 import { LEADER_KEY } from '../../fleet/registry/keys.ts'
 import { count } from '../time-words.ts'
 import { gapsOf, runningOf } from '../unit-gaps.ts'
@@ -78,12 +78,4 @@ function engineLeaders(
   })
   track.leave(end)
   return track.spans.map((span) => ({ span, leader: leaders.get(span.index) }))
-}
-
-function leaderIn(record: string): MachineId | undefined {
-  try {
-    return decodeLeader(LEADER_KEY, record).machine
-  } catch {
-    return undefined // it cannot be read, and so leads nobody
-  }
 }

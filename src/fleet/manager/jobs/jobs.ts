@@ -6,7 +6,7 @@
 import { fail, ok, type Outcome, type Program } from '../../../runtime/operation.ts'
 import type { UnitName } from '../../unit.ts'
 import type { LoadedUnit } from '../loaded-unit.ts'
-import { notFound } from '../not-found.ts'
+import { notFound } from '../read/not-found.ts'
 import { Links } from './links.ts'
 import { type JobKind, type Plan, planStart, planStop } from './plan.ts'
 

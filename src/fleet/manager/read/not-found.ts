@@ -1,6 +1,6 @@
 // systemd's words for a unit whose file it has not read. They are all that says which unit a start failed for.
 
-import type { UnitName } from '../unit.ts'
+import type { UnitName } from '../../unit.ts'
 
 export const notFound = (name: UnitName): string => `Unit ${name} not found.`
 
