@@ -49,7 +49,7 @@ class FakeContainer implements Container {
   }
 }
 
-function bench() {
+function bench(looked = Promise.resolve()) {
   const os = new FakeContainer()
   const etcd = new FakeContainer()
   const said: PowerFact[] = []
@@ -67,6 +67,7 @@ function bench() {
     setClock: async () => {},
     replaceDisk: async () => {},
     tuning: { ...QUICK, bootMs: 1 },
+    looked: () => looked,
     say: (fact) => said.push(fact),
     fault: (what, evidence) => faults.push(`${what}: ${evidence}`),
   })
@@ -105,6 +106,25 @@ describe('the power control of a machine', () => {
     expect([os.state, etcd.state, os.starts, etcd.starts]).toEqual(['running', 'running', 2, 2])
     expect(kinds(said)).toEqual(['on', 'off: reset', 'on'])
     expect(faults).toEqual([])
+  })
+
+  test.each<[string, (it: ReturnType<typeof bench>) => unknown]>([
+    ['reboot', ({ os }) => os.exit(REBOOT_STATUS)],
+    ['power cut', ({ machine }) => machine.powerCut()],
+    ['hang', ({ machine }) => machine.freeze()],
+    ['kill', ({ machine }) => machine.killMember()],
+  ])('a %s leaves the member alone until it has been looked at', async (_, strike) => {
+    const looked = Promise.withResolvers<void>()
+    const it = bench(looked.promise)
+    const isUntouched = (): boolean => it.etcd.state === 'running' && it.etcd.starts === 1
+    await it.machine.powerOn()
+    await rest()
+    void strike(it)
+    await rest()
+    expect(isUntouched()).toBe(true)
+    looked.resolve()
+    await rest()
+    expect(isUntouched()).toBe(false)
   })
 
   test('a machine that has nothing to boot stays off, with its member, until its power was gone', async () => {

@@ -70,7 +70,7 @@ export class DockerMachine {
   }
 
   powerCut(): Promise<void> {
-    return this.#exclusively(async () => {
+    return this.#takingMember(async () => {
       if (!this.#powered) return
       const { id, links, say } = this.#parts
       this.#powered = false
@@ -89,7 +89,7 @@ export class DockerMachine {
   }
 
   freeze(): Promise<void> {
-    return this.#exclusively(async () => {
+    return this.#takingMember(async () => {
       this.#freezes++
       if (this.#freezes > 1) return
       await Promise.all([this.#os.pause(), this.#etcd?.pause()])
@@ -115,7 +115,7 @@ export class DockerMachine {
   }
 
   killMember(): Promise<void> {
-    return this.#exclusively(async () => {
+    return this.#takingMember(async () => {
       this.#memberHolds++
       await this.#etcd?.stop('SIGKILL')
     })
@@ -130,6 +130,13 @@ export class DockerMachine {
 
   #exclusively(work: () => Promise<void>): Promise<void> {
     return this.#queue.run(async () => {
+      if (!this.#closed) await work()
+    })
+  }
+
+  #takingMember(work: () => Promise<void>): Promise<void> {
+    return this.#exclusively(async () => {
+      if (this.#etcd) await this.#parts.looked()
       if (!this.#closed) await work()
     })
   }
@@ -171,6 +178,7 @@ export class DockerMachine {
     if (why === undefined) return this.#unexpectedExit('the program', status, log.tail(LOG_LINES))
     this.#cancelBoot()
     say({ kind: 'machine.off', machine: id, why })
+    if (this.#etcd) await this.#parts.looked()
     await this.#etcd?.stop(this.#freezes > 0 ? 'SIGKILL' : 'SIGTERM')
     if (why === 'shutdown') this.#powered = false
     else if (why !== 'lost') this.#scheduleBoot() // a lost machine has power, but boots only after a power cut

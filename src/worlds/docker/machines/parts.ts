@@ -18,6 +18,8 @@ export interface MachineParts {
   readonly setClock: (skewMs: number) => Promise<void>
   /** Puts in its place what a machine is delivered with. It must not run. */
   readonly replaceDisk: () => Promise<void>
+  /** Ends once the members have been looked at since the last good boot. None is taken away before. */
+  readonly looked: () => Promise<void>
   readonly say: (fact: PowerFact) => void
   /** Reports what must not happen by itself, such as the end of a container. It ends the trial. */
   readonly fault: (what: string, evidence: string) => void

@@ -1,14 +1,14 @@
 // Records which members are up, which one leads, and whether there is a quorum. It polls each member five times a second, and at
-// once when the state of a machine changes.
+// once when the state of a machine changes or its boot is good.
 
 import type { MachineId, StoreFact } from '../../../history/event.ts'
 import { majorityOf } from '../../../machine/topology.ts'
-import { MemberChannel } from '../etcd/member-channel.ts'
 import { electedBy, NO_LEADER, type Status } from './leader.ts'
+import type { StatusLine } from './status-line.ts'
 
 export interface WatchedMember {
   readonly machine: MachineId
-  readonly url: string
+  readonly line: StatusLine
   /** Its state according to its machine. */
   readonly expected: () => 'runs' | 'paused' | 'down'
 }
@@ -16,13 +16,11 @@ export interface WatchedMember {
 type MemberHealth = Extract<StoreFact, { readonly kind: 'store.member' }>['health']
 
 const EVERY_MS = 200
-const STATUS_MS = 400
 
 export class HealthWatch implements AsyncDisposable {
   readonly #members: readonly WatchedMember[]
   readonly #say: (fact: StoreFact) => void
   readonly #names = new Map<string, MachineId>()
-  readonly #channels = new Map<MachineId, MemberChannel>()
   readonly #health = new Map<MachineId, MemberHealth>()
   /** Those that run, and know no leader while the others have one. */
   readonly #alone = new Set<MachineId>()
@@ -32,6 +30,9 @@ export class HealthWatch implements AsyncDisposable {
   #term = 0
   #hasQuorum = false
   #wake: () => void = () => {}
+  /** Ends with the poll that begins next. */
+  #nextPoll = Promise.withResolvers<void>()
+  #looked = Promise.resolve()
 
   constructor(members: readonly WatchedMember[], say: (fact: StoreFact) => void) {
     this.#members = members
@@ -45,17 +46,38 @@ export class HealthWatch implements AsyncDisposable {
     this.#wake()
   }
 
+  /**
+   * The boot of this machine is good. Its member may have begun to serve since the last poll, and may be gone by the next:
+   * the history would then say that it never served. So it is looked at now, and `looked` tells when.
+   */
+  bootIsGood(machine: MachineId): void {
+    const health = this.#health.get(machine)
+    const isSeenToServe = health === 'up' && !this.#alone.has(machine) && this.#leader !== null
+    if (health === undefined || isSeenToServe) return
+    this.#looked = this.#nextPoll.promise
+    this.#wake()
+  }
+
+  /** To be waited for by whoever takes a member away. Mostly it has ended already; it takes two polls at most. */
+  get looked(): Promise<void> {
+    return this.#looked
+  }
+
   async [Symbol.asyncDispose](): Promise<void> {
     this.#stopped.abort()
     this.#wake()
     await this.#polling
-    for (const channel of this.#channels.values()) channel.close()
+    this.#nextPoll.resolve()
+    for (const { line } of this.#members) line.hangUp()
   }
 
   async #poll(): Promise<void> {
     while (!this.#stopped.signal.aborted) {
       const woken = new Promise<void>((resolve) => (this.#wake = resolve))
+      const polled = this.#nextPoll.resolve
+      this.#nextPoll = Promise.withResolvers()
       const statuses = await Promise.all(this.#members.map((member) => this.#ask(member)))
+      polled() // who waits for it goes on only after what follows is recorded
       if (this.#stopped.signal.aborted) return
       this.#judge(statuses.filter((status) => status !== undefined))
       let timer: NodeJS.Timeout | undefined
@@ -66,39 +88,25 @@ export class HealthWatch implements AsyncDisposable {
   }
 
   async #ask(member: WatchedMember): Promise<Status | undefined> {
-    const { machine } = member
+    const { machine, line } = member
     if (member.expected() !== 'runs') {
       this.#setHealth(machine, member.expected() === 'paused' ? 'paused' : 'down')
-      this.#disconnect(machine)
+      line.hangUp()
       return undefined
     }
     try {
-      const status = await this.#status(member)
+      const status = await line.ask(this.#stopped.signal)
       this.#names.set(status.id, machine)
       // It may have been stopped since it answered; the next poll will show that.
       if (member.expected() === 'runs') this.#setHealth(machine, 'up')
       return status
     } catch {
-      this.#disconnect(machine)
+      line.hangUp()
       const expected = member.expected()
       // A member that answers slowly is not down. One that has never answered is recorded as down already.
       if (expected !== 'runs') this.#setHealth(machine, expected)
       return undefined
     }
-  }
-
-  async #status({ machine, url }: WatchedMember): Promise<Status> {
-    const channel = this.#channels.get(machine) ?? new MemberChannel(url)
-    this.#channels.set(machine, channel)
-    const signal = AbortSignal.any([this.#stopped.signal, AbortSignal.timeout(STATUS_MS)])
-    const member = channel.calls(signal)
-    const { header, leader, raftTerm } = await member.ask('Maintenance/Status', {}, Date.now() + STATUS_MS)
-    return { id: header.member_id, leader, term: raftTerm }
-  }
-
-  #disconnect(machine: MachineId): void {
-    this.#channels.get(machine)?.close()
-    this.#channels.delete(machine)
   }
 
   #judge(statuses: readonly Status[]): void {

@@ -11,6 +11,7 @@ import { STORE_PORT } from '../../../store/contract.ts'
 import { Endpoints } from '../../../store/endpoints.ts'
 import { EtcdStore } from '../etcd/etcd-store.ts'
 import { HealthWatch, type WatchedMember } from './health.ts'
+import { statusLine } from './status-line.ts'
 import { V2Watch } from './v2-watch.ts'
 import { Watchers } from './watchers.ts'
 import { V2_SOURCE } from './write-times.ts'
@@ -18,7 +19,7 @@ import { V2_SOURCE } from './write-times.ts'
 export interface ObserverOptions {
   readonly kernel: Kernel
   readonly recorder: Recorder
-  readonly members: readonly WatchedMember[]
+  readonly members: readonly (Omit<WatchedMember, 'line'> & { readonly url: string })[]
   readonly fault: (what: string, evidence: string) => void
   /** The reboot lock is in etcd's v2 store. */
   readonly lockInV2: boolean
@@ -66,10 +67,18 @@ export class Observer implements AsyncDisposable {
       this.#lock = new V2Watch({ urls: members.map(({ url }) => url), record: (fact) => v2.record(fact) })
     }
     const health = recorder.source('members') // a source of its own, since the times of `store` are corrected: see write-times.ts
-    this.#health = new HealthWatch(members, (fact) => health.record(fact))
-    this.#unlisten = recorder.listen(({ kind }) => {
+    const watched = members.map(({ url, ...member }) => ({ ...member, line: statusLine(url) }))
+    this.#health = new HealthWatch(watched, (fact) => health.record(fact))
+    this.#unlisten = recorder.listen((event) => {
+      const { kind } = event
+      if (kind === 'boot.good') this.#health.bootIsGood(event.machine)
       if (kind === 'machine.off' || kind === 'machine.frozen' || kind === 'machine.thawed') this.#health.checkNow()
     })
+  }
+
+  /** Ends once the members have been looked at since the last good boot. */
+  get looked(): Promise<void> {
+    return this.#health.looked
   }
 
   /** Waits until every write is recorded. If that fails, it reports a harness fault. */

@@ -214,6 +214,7 @@ export class TrialRun implements AsyncDisposable {
         await program.kill(CLOCK_SIGNAL)
       },
       replaceDisk: () => disk.replace(),
+      looked: () => this.#observer.looked,
       say: (fact) => this.#world.record(fact),
       fault: (what, evidence) => this.#fault(what, evidence),
     })
