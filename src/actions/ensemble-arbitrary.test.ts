@@ -46,3 +46,11 @@ test.each(HABITS.map((write, index) => [index, write] as const))(
     }
   },
 )
+
+test('some wait for another one that is slow to start', () => {
+  const waits = (units: (typeof drawn)[number]) =>
+    units.some(
+      (slow) => slow.text.includes('ExecStartPre=') && units.some(({ text }) => text.includes(`After=${slow.name}`)),
+    )
+  expect(drawn.filter(waits).length).toBeGreaterThan(20)
+})

@@ -53,12 +53,17 @@ const forSystemd = (others: readonly string[]): Lines =>
 /** Flags of machine/app.ts. */
 const FLAGS = fc.constantFrom('', '', '', '', '', ' --stop-ms 300', ' --ignore-term', ' --exit 1 --after-ms 300')
 
+/** As a unit that pulls its image first. Only behind such a one does a start wait in systemd's queue. */
+const PULLS: Lines = fc.constantFrom(1, 3).map((seconds) => [`ExecStartPre=/usr/bin/sleep ${seconds}`])
+
 /** What the units of one ensemble have in common. With few roles among them, chains and circles of one kind come about. */
 interface Style {
   readonly roles: readonly Role[]
   /** So many of them have a line for systemd about another one, and so many ask for metadata: one in … */
   readonly tiedOneIn: number
   readonly choosyOneIn: number
+  /** So many take their time to start: one in … */
+  readonly slowOneIn: number
   /** Lines for fleet that all have. Left to itself fleet spreads units, and they never meet. */
   readonly alike: readonly string[]
   /** Each speaks only of those before it. Else most that need each other do so in a circle, and never run. */
@@ -69,6 +74,7 @@ const STYLES: fc.Arbitrary<Style> = fc.record({
   roles: fc.shuffledSubarray([...ROLES], { minLength: 1, maxLength: 3 }),
   tiedOneIn: fc.constantFrom(1, 4, 12),
   choosyOneIn: fc.constantFrom(2, 6, 12),
+  slowOneIn: fc.constantFrom(2, 12),
   alike: sometimes(2, fc.constantFrom(['MachineMetadata=zone=a'], ['MachineMetadata=zone=b'])),
   isBuiltUp: fc.boolean(),
 })
@@ -79,12 +85,13 @@ const section = (name: string, lines: readonly string[]): readonly string[] =>
 function textAmong(others: readonly string[], machines: readonly string[], style: Style): fc.Arbitrary<string> {
   const roles = style.roles.map((role) => ({ weight: 2, arbitrary: role(others, machines) }))
   const forFleet = all(fc.oneof(fc.constant([]), ...roles), sometimes(style.choosyOneIn, METADATA))
+  const ties = others.length === 0 ? all() : sometimes(style.tiedOneIn, forSystemd(others))
   return fc
-    .tuple(others.length === 0 ? all() : sometimes(style.tiedOneIn, forSystemd(others)), FLAGS, forFleet)
-    .map(([unit, flags, fleet]) =>
+    .tuple(ties, sometimes(style.slowOneIn, PULLS), FLAGS, forFleet)
+    .map(([unit, before, flags, fleet]) =>
       [
         ...section('Unit', unit),
-        ...section('Service', [`ExecStart=/usr/bin/app${flags}`]),
+        ...section('Service', [...before, `ExecStart=/usr/bin/app${flags}`]),
         ...section('X-Fleet', [...new Set([...fleet, ...style.alike])]),
       ].join('\n'),
     )

@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals'
 import fc from 'fast-check'
 import { parseUnitFile } from '../fleet/unit-file/parse.ts'
 import { cluster } from '../schedule/arbitrary.ts'
-import { ownUnits } from './unit-pool.ts'
+import { ownUnits, SAMPLE_UNITS } from './unit-pool.ts'
 
 const WEB = {
   name: 'web@.service',
@@ -65,4 +65,9 @@ test('a unit comes with all that must be on its machine, also by way of others',
   expect(podsOf(beside('a'), beside('b', 'a'), beside('c', 'b', 'missing'), LOGS)).toEqual(new Set(['ab', 'abc']))
   expect(podsOf(beside('a', 'b'), beside('b', 'a'))).toEqual(new Set(['ab', 'ba']))
   expect(podsOf(beside('a'), LOGS)).toBeUndefined()
+})
+
+test('of the samples, a unit that another one needs is slow to start, or is not', () => {
+  const needed = drawn(SAMPLE_UNITS.in(topology).needing!).map(([{ text }]) => text.includes('sleep 3'))
+  expect(new Set(needed)).toEqual(new Set([true, false]))
 })

@@ -7,7 +7,15 @@ import { nameInfo } from '../fleet/unit-file/names.ts'
 import { parseTypedUnitFile } from '../fleet/unit-file/typed.ts'
 import { fleetOf, type Topology } from '../machine/topology.ts'
 import { ensemble } from './ensemble-arbitrary.ts'
-import { changedUnit, type DrawnUnit, drawnUnit, everyUnit, GLOBAL_UNIT, conflictingUnits } from './units-arbitrary.ts'
+import {
+  changedUnit,
+  type DrawnUnit,
+  drawnUnit,
+  everyUnit,
+  GLOBAL_UNIT,
+  conflictingUnits,
+  keptWaiting,
+} from './units-arbitrary.ts'
 
 /** What can be drawn of them in one cluster. */
 export interface UnitPool {
@@ -36,14 +44,18 @@ export interface Units {
 }
 
 export const SAMPLE_UNITS: Units = {
-  in: (topology) => ({
-    unit: drawnUnit(topology),
-    changed: changedUnit(topology),
-    conflicting: conflictingUnits,
-    ...groupsAmong(everyUnit(topology)),
-    ...(fleetOf(topology).length > 0 && { ensemble: ensemble(fleetOf(topology)) }),
-    everywhere: GLOBAL_UNIT,
-  }),
+  in(topology) {
+    const groups = groupsAmong(everyUnit(topology))
+    return {
+      unit: drawnUnit(topology),
+      changed: changedUnit(topology),
+      conflicting: conflictingUnits,
+      ...groups,
+      ...(groups.needing && { needing: keptWaiting(groups.needing) }),
+      ...(fleetOf(topology).length > 0 && { ensemble: ensemble(fleetOf(topology)) }),
+      everywhere: GLOBAL_UNIT,
+    }
+  },
   metadata: new Map(),
 }
 

@@ -44,6 +44,18 @@ const stopsSlowly = (unit: DrawnUnit): DrawnUnit => ({ ...unit, text: unit.text.
 /** It runs on until systemd kills it: long enough for all that others do meanwhile, a new engine's first steps too. */
 const stopsLast = (unit: DrawnUnit): DrawnUnit => ({ ...unit, text: unit.text.replace(APP, `${APP} --ignore-term`) })
 
+/** It pulls its image first: long enough for orders to come while the units after it wait for their starts. */
+const startsSlowly = (unit: DrawnUnit): DrawnUnit => ({
+  ...unit,
+  text: unit.text.replace('[Service]\n', '[Service]\nExecStartPre=/usr/bin/sleep 3\n'),
+})
+
+/** A unit, and one that needs it. Every second time the first is slow to start. */
+export const keptWaiting = (
+  needing: fc.Arbitrary<readonly [DrawnUnit, DrawnUnit]>,
+): fc.Arbitrary<readonly [DrawnUnit, DrawnUnit]> =>
+  fc.tuple(needing, fc.boolean()).map(([[needed, other], isSlow]) => [isSlow ? startsSlowly(needed) : needed, other])
+
 /** What a key of metadata may say; `nowhere` is said by no machine. */
 export const ZONES = ['a', 'b', 'nowhere'] as const
 
@@ -81,6 +93,7 @@ const OTHERWISE: readonly ((unit: DrawnUnit) => DrawnUnit)[] = [
   stopsSlowly,
   (unit) => ({ ...unit, text: unit.text.replace(APP, `${APP} --exit 1`) }),
   stopsLast,
+  startsSlowly,
   (unit) => ({
     ...unit,
     text: unit.text
