@@ -50,8 +50,17 @@ const forSystemd = (others: readonly string[]): Lines =>
     .tuple(fc.constantFrom(...RELATIONS), fc.constantFrom(...others), fc.boolean())
     .map(([how, other, waits]) => [`${how}=${other}`, ...(waits ? [`After=${other}`] : [])])
 
+/** A job: it ends by itself, and late enough for faults to come and go while it runs. */
+export const WORKS_AND_ENDS = ' --exit 0 --after-ms 5000'
+
 /** Flags of machine/app.ts. */
-const FLAGS = fc.constantFrom('', '', '', '', '', ' --stop-ms 300', ' --ignore-term', ' --exit 1 --after-ms 300')
+const FLAGS = fc.oneof(
+  { weight: 5, arbitrary: fc.constant('') },
+  {
+    weight: 4,
+    arbitrary: fc.constantFrom(' --stop-ms 300', ' --ignore-term', ' --exit 1 --after-ms 300', WORKS_AND_ENDS),
+  },
+)
 
 /** As a unit that pulls its image first. Only behind such a one does a start wait in systemd's queue. */
 const PULLS: Lines = fc.constantFrom(1, 3).map((seconds) => [`ExecStartPre=/usr/bin/sleep ${seconds}`])

@@ -4,7 +4,7 @@
 import fc from 'fast-check'
 import { fleetOf, type Topology } from '../machine/topology.ts'
 import { WAYS_TO_WRITE } from './as-written.ts'
-import { ENSEMBLE_NAMES } from './ensemble-arbitrary.ts'
+import { ENSEMBLE_NAMES, WORKS_AND_ENDS } from './ensemble-arbitrary.ts'
 import { usualUnits } from './usual-units.ts'
 
 export interface DrawnUnit {
@@ -94,6 +94,7 @@ const OTHERWISE: readonly ((unit: DrawnUnit) => DrawnUnit)[] = [
   (unit) => ({ ...unit, text: unit.text.replace(APP, `${APP} --exit 1`) }),
   stopsLast,
   startsSlowly,
+  (unit) => ({ ...unit, text: unit.text.replace(APP, `${APP}${WORKS_AND_ENDS}`) }),
   (unit) => ({
     ...unit,
     text: unit.text

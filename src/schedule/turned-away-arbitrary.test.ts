@@ -1,22 +1,30 @@
 import { expect, test } from '@jest/globals'
-import fc from 'fast-check'
-import { SAMPLE_UNITS } from '../actions/unit-pool.ts'
 import { QUICK } from '../machine/tuning.ts'
 import { cluster } from './arbitrary.ts'
+import type { Schedule } from './schedule.ts'
 import { turnedAway } from './turned-away-arbitrary.ts'
 
-const topology = { machines: cluster({ both: 3 }).machines.map((spec) => ({ ...spec, fleet: { metadata: {} } })) }
-const drawn = fc.sample(turnedAway({ topology, tuning: QUICK }, SAMPLE_UNITS.in(topology)), { seed: 1, numRuns: 100 })
+const schedule: Schedule = {
+  ...({ seatrial: 'schedule', version: 1, seed: 1 } as const),
+  topology: { machines: cluster({ both: 3 }).machines.map((spec) => ({ ...spec, fleet: { metadata: {} } })) },
+  tuning: QUICK,
+  steps: [
+    { when: { at: 900 }, do: 'stop-unit', machine: 'm1', unit: 'db.service' },
+    { when: { at: 100 }, do: 'start-unit', machine: 'm0', unit: 'db.service', file: '[Service]\n' },
+    { when: { at: 2_000 }, do: 'ask-reboot', machine: 'm2' },
+  ],
+}
 
-test('with the last order, the writes of every machine fail but of the one that takes it', () => {
-  const orders = new Set<string>()
-  for (const steps of drawn) {
-    const lost = steps.filter((step) => step.do === 'lose-answer')
-    const order = steps.at(-lost.length - 1)!
-    const through = 'machine' in order ? order.machine : ''
-    expect([through, ...lost.map(({ machine }) => machine)].toSorted()).toEqual(['m0', 'm1', 'm2'])
-    for (const step of lost) expect(step).toMatchObject({ when: order.when, calls: 'writes', applied: false })
-    orders.add(`${order.do} ${lost[0]?.refused ? 'refused' : 'lost'}`)
+test('with the last order for a unit, the writes of every machine fail but of the one that takes it', () => {
+  const ways = new Set<boolean>()
+  for (let chance = 0; chance < 20; chance++) {
+    const steps = turnedAway(schedule, chance)
+    const lost = { when: { at: 900 }, do: 'lose-answer', calls: 'writes', applied: false }
+    expect(steps).toMatchObject(['m0', 'm2'].map((machine) => ({ ...lost, machine })))
+    ways.add(steps.every((step) => 'refused' in step))
   }
-  expect(orders.size).toBe(4 * 2)
+  expect(ways).toEqual(new Set([true, false]))
 })
+
+test('nothing fails where nothing is ordered', () =>
+  expect(turnedAway({ ...schedule, steps: schedule.steps.slice(2) }, 1)).toEqual([]))

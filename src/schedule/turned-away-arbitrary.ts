@@ -1,44 +1,30 @@
-// Draws an order that is accepted, and whose carrying out fails at first: the calls of the other machines are refused or lost for a
+// An order that is accepted, and whose carrying out fails at first: the writes of the other machines are refused or lost for a
 // moment. Nothing changes in the registry by that, so nothing reminds them. They have to try again by themselves.
 
-import fc from 'fast-check'
-import type { UnitPool } from '../actions/unit-pool.ts'
-import type { Setting } from '../machine/setting.ts'
-import { fleetOf } from '../machine/topology.ts'
+import { firstFleetOf, membersOf } from '../machine/topology.ts'
+import { numbersFrom } from './chance.ts'
 import { FEW_MACHINES } from './few-machines.ts'
-import type { Step } from './schedule.ts'
+import type { Schedule, Step } from './schedule.ts'
 
-export function turnedAway({ topology, tuning }: Setting, units: UnitPool): fc.Arbitrary<readonly Step[]> {
-  const { bootMs, goodAfterMs, callTimeoutMs } = tuning
-  const machines = fleetOf(topology)
-  return fc
-    .record({
-      unit: units.unit,
-      through: fc.constantFrom(...machines),
-      /** Absent: the start itself is the order. */
-      verb: fc.option(fc.constantFrom('stop-unit', 'unload-unit', 'destroy-unit'), { freq: 2 }),
-      lost: fc.constantFrom({ refused: true as const }, {}),
-      // the later, the less likely that another step makes up for it
-      at: fc.nat({ max: 8 * (bootMs + goodAfterMs + callTimeoutMs) }),
-      forMs: fc.integer({ min: Math.ceil(callTimeoutMs / 10), max: callTimeoutMs }),
-    })
-    .map(({ unit: { name: unit, text: file }, through, verb, lost, at, forMs }) => {
-      const when = { at: verb === null ? at : at + callTimeoutMs }
-      return [
-        { when: { at }, do: 'start-unit', machine: through, unit, file },
-        ...(verb === null ? [] : [{ when, do: verb, machine: through, unit }]),
-        ...machines
-          .filter((id) => id !== through)
-          .slice(0, FEW_MACHINES)
-          .map((machine): Step => ({
-            when,
-            do: 'lose-answer',
-            machine,
-            calls: 'writes',
-            applied: false,
-            ...lost,
-            forMs,
-          })),
-      ]
-    })
+const ORDERS = ['start-unit', 'stop-unit', 'unload-unit', 'destroy-unit'] as const
+
+type Order = Extract<Step, { readonly do: (typeof ORDERS)[number] }>
+
+const isOrder = (step: Step): step is Order => ORDERS.some((verb) => verb === step.do)
+
+/**
+ * It is the schedule's last order for a unit: a later one would make up for it.
+ * @param chance where the choices come from: the same number gives the same steps
+ */
+export function turnedAway({ topology, tuning: { callTimeoutMs }, steps }: Schedule, chance: number): readonly Step[] {
+  const timed = steps.filter(isOrder).flatMap(({ when, machine }) => ('at' in when ? [{ when, machine }] : []))
+  const last = timed.toSorted((one, other) => one.when.at - other.when.at).at(-1)
+  if (last === undefined || membersOf(topology).length === 0) return []
+  const below = numbersFrom(chance + 93)
+  const lost = { calls: 'writes', applied: false, ...(below(2) === 0 && { refused: true as const }) } as const
+  const forMs = Math.ceil(callTimeoutMs / 10) + below(callTimeoutMs)
+  return firstFleetOf(topology)
+    .filter((id) => id !== last.machine)
+    .slice(0, FEW_MACHINES)
+    .map((machine) => ({ when: last.when, do: 'lose-answer', machine, ...lost, forMs }))
 }

@@ -9,7 +9,6 @@ import type { Tuning } from '../machine/tuning.ts'
 import { FEW_MACHINES } from './few-machines.ts'
 import { neededUnit } from './needed-unit-arbitrary.ts'
 import type { Step, TriggerEvent } from './schedule.ts'
-import { turnedAway } from './turned-away-arbitrary.ts'
 
 /** One such group; undefined: no machine runs units. */
 export function unitGroup(setting: Setting, units: UnitPool): fc.Arbitrary<readonly Step[]> | undefined {
@@ -21,7 +20,7 @@ export function unitGroup(setting: Setting, units: UnitPool): fc.Arbitrary<reado
     givenAnotherFile(setting, units),
     ...(more.length > 0 ? [{ weight: 2, arbitrary: exchangedUnheard(setting, units) }] : []),
     ...(units.needing ? [neededUnit(setting, units.needing)] : []),
-    ...(more.length > 0 ? [askedWhileLost(setting, units), turnedAway(setting, units)] : []),
+    ...(more.length > 0 ? [askedWhileLost(setting, units)] : []),
     ...(more.length > 0 && units.conflicting
       ? [displaced(setting, units.conflicting), { weight: 2, arbitrary: rivalOvertakes(setting, units.conflicting) }]
       : []),
