@@ -34,6 +34,7 @@ import purgesWhenCutOff from './purges-when-cut-off.ts'
 import replacesMovesReplacer from './replaces-moves-replacer.ts'
 import rebootsWithoutStopping from './reboots-without-stopping.ts'
 import requirementStopped from './requirement-stopped.ts'
+import runAgainAfterCrash from './run-again-after-crash.ts'
 import runningSetForgotten from './running-set-forgotten.ts'
 import scheduleLeftBehind from './schedule-left-behind.ts'
 import specifierShared from './specifier-shared.ts'
@@ -119,6 +120,13 @@ export const seededFleet: readonly SeededBug[] = [
     caughtBy: 'started-with-reason',
     seenIn: 'coreos/fleet #1135: units that have failed are started again, and load their machines',
     atMostSteps: 1,
+  }),
+  ofFleet({
+    platform: runAgainAfterCrash,
+    caughtBy: 'started-with-reason',
+    seenIn: 'this reference: a job that outlived a crash of the daemon ran a second time',
+    withinRuns: 5_000,
+    atMostSteps: 3,
   }),
   ofFleet({
     platform: metadataReplaced,

@@ -225,6 +225,20 @@ describe('a daemon that crashes', () => {
     expect(t.manager.allowed.until()).toBeGreaterThan(t.timers.now())
   })
 
+  test.each([
+    { isStopping: false, starts: 1 },
+    { isStopping: true, starts: 2 },
+  ])('starts a unit that it has found running again only if a stop was under way: %j', ({ isStopping, starts }) => {
+    const t = withUnit()
+    Object.assign(t.manager, { isStopping: () => isStopping })
+    t.daemon.crash()
+    t.m0.daemon()
+    t.pass(TTL_MS)
+    t.m0.computer.start(t.manager.show(UNIT, { load: 'loaded', active: 'inactive', sub: 'dead' }))
+    t.pass(TTL_MS)
+    expect(t.manager.orders.filter((order) => order === `start ${UNIT}`)).toHaveLength(starts)
+  })
+
   test('stops what was to be stopped meanwhile (coreos/fleet #993)', () => {
     const t = withUnit()
     t.daemon.crash()

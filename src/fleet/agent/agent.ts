@@ -66,6 +66,7 @@ function* pass(parts: FleetParts, memory: AgentMemory, rules: AgentRules): Progr
   yield* tellFence(parts, memory, rules)
   const desired = rules.wanted(snapshot, config.machine, session.lease)
   if (desired === undefined || snapshot === undefined) return
+  rules.adopt(manager, memory, desired)
   const current = manager.units().map((unit) => currentOf(unit, memory, rules, snapshot, config.machine))
   const startable = withUnknown(desired, snapshot, config.machine)
   const called = rules.onCall(startable.units)

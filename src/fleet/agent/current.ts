@@ -2,8 +2,8 @@
 // was loaded. Historically an agent went by its own memory alone, and one that was restarted let a unit run on that was to
 // be stopped (coreos/fleet #993).
 //
-// A unit that failed or has exited stays launched for the agent that started it (coreos/fleet #1091). One that a new agent
-// finds ended is started once more, as in fleet: it cannot tell whether a start ever was under way.
+// A unit that failed or has exited stays launched for the agent that started it (coreos/fleet #1091) or saw it run (adopt.ts).
+// One that a new agent finds ended is started once more, as in fleet: it cannot tell whether a start ever was under way.
 
 import type { ManagedUnit } from '../manager/manager.ts'
 import { startedBy } from '../placement/ties.ts'
@@ -22,10 +22,11 @@ export interface Current {
 
 /** @param asked what this agent last asked of it, if it asked anything */
 export function stateOf(unit: ManagedUnit, asked: 'start' | 'stop' | undefined): Current['state'] {
-  if (asked === 'start') return 'launched'
-  const { active } = unit.state
-  return active === 'active' || active === 'activating' ? 'launched' : 'loaded'
+  return asked === 'start' || isUp(unit) ? 'launched' : 'loaded'
 }
+
+/** It runs, or is being started. */
+export const isUp = ({ state: { active } }: ManagedUnit): boolean => active === 'active' || active === 'activating'
 
 /** Nothing of it runs, and nothing of it will run unless somebody starts it. */
 export const isAtRest = (unit: ManagedUnit): boolean =>

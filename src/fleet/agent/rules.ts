@@ -2,6 +2,7 @@
 
 import type { Outcome } from '../../runtime/operation.ts'
 import { onCall } from '../placement/ties.ts'
+import { adopt } from './adopt.ts'
 import { stateOf } from './current.ts'
 import { FENCE_RULES, type FenceRules } from './fence.ts'
 import { whyNotYet } from './may-start.ts'
@@ -15,6 +16,8 @@ export interface AgentRules extends TaskRules, FenceRules {
   readonly onCall: typeof onCall
   /** Whether a unit counts as launched. */
   readonly stateOf: typeof stateOf
+  /** Notes units as started that run without its order. */
+  readonly adopt: typeof adopt
   /** Why a unit may not be started yet. */
   readonly whyNotYet: typeof whyNotYet
   /** Why the manager's answer to a task means that it has to be tried again; undefined: it need not. */
@@ -32,6 +35,7 @@ export const AGENT_RULES: AgentRules = {
   wanted: wantedBy,
   onCall,
   stateOf,
+  adopt,
   whyNotYet,
   failureOf,
 }

@@ -42,6 +42,8 @@ export interface UnitManager {
   readonly units: () => readonly ManagedUnit[]
   /** Whether a start of the unit is ordered, by whomever, and not over: `units` may not show it yet. Absent: nobody can tell. */
   readonly isStarting?: (name: UnitName) => boolean
+  /** Whether a stop of the unit is ordered, by whomever: it looks active while that waits. Absent: nobody can tell. */
+  readonly isStopping?: (name: UnitName) => boolean
   /** Whether the unit is being unloaded: `units` shows it until it has stopped. Absent: only who ordered that knows. */
   readonly isLeaving?: (name: UnitName) => boolean
   /** A mailbox that holds one message whenever a unit has changed since it was last emptied; it may be one's own. */

@@ -70,6 +70,10 @@ class Manager implements RunningManager {
     return this.#jobs.isToStart(name) || this.#units.get(name)?.run.starting === true
   }
 
+  isStopping(name: UnitName): boolean {
+    return this.#jobs.isToStop(name)
+  }
+
   isLeaving(name: UnitName): boolean {
     return this.#units.get(name)?.leaving === true
   }

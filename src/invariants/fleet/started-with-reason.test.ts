@@ -12,11 +12,20 @@ function told(story: FleetStory, fact: Parameters<FleetStory['tell']>[1]): Fleet
   return story
 }
 const fenced = (story: FleetStory) => told(story, { kind: 'fleet.fenced', machine: 'm0', units: [] })
+const restarted = (story: FleetStory) => told(story, { kind: 'fleet.started', machine: 'm0' })
+const running = () => new FleetStory().create(DB).run(DB, 'm0').wait(1_000)
+/** The daemon is started anew while the unit's ExecStartPre= runs. */
+function restartedEarly(): FleetStory {
+  const story = new FleetStory().create(DB).place(DB, 'm0').claim(DB, 'm0').shows(DB, 'm0', 'activating', 'start-pre')
+  return restarted(story.wait(1_000)).shows(DB, 'm0', 'activating', 'start-pre')
+}
 
 test.each<[string, FleetStory]>([
   ['for no reason', ended()],
   ['though its file says not to', ended(withService('Restart=no'))],
   ['whose command was merely written anew', ended(withService('ExecStart=\nExecStart=/usr/bin/true'))],
+  ['that a new daemon had taken over', over(restarted(running()).claim(DB, 'm0').wait(4_000))],
+  ['that was taken over while it started', over(restartedEarly().claim(DB, 'm0').wait(4_000).starts(DB, 'm0'))],
   ['that is global, after a lost session', fenced(endedGlobal().off('m2', 'power-cut').expire('m0')).join('m0')],
 ])('started-with-reason is violated by a unit that runs again %s', (_, story) =>
   breaks(
@@ -32,7 +41,9 @@ test.each<[string, FleetStory]>([
   ['is to be restarted', ended(withService('Restart=on-failure'))],
   ['has a second command', ended(withService('Type=oneshot\nExecStart=/usr/bin/true'))],
   ['has a timer', ended().create('db.timer', '[Timer]\nOnUnitActiveSec=1\n')],
-  ['a new daemon has found', told(ended(), { kind: 'fleet.started', machine: 'm0' })],
+  ['a new daemon has found', restarted(ended())],
+  ['ended before a new daemon had its claim', over(restarted(running()).wait(4_000))],
+  ['was being started when a new daemon came', over(restartedEarly().wait(4_000).starts(DB, 'm0'))],
   ['its machine had given up', fenced(ended())],
 ])('it holds for one that %s', (_, story) =>
   expect(about(story.starts(DB, 'm0').judged(), 'started-with-reason')).toEqual({ kind: 'holds', judged: 1 }),

@@ -8,7 +8,7 @@ import { toldBy } from '../history/told-by.ts'
 import type { View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
 import { tiesOf } from '../rules/ties.ts'
-import { fencedOf, timelinesOf } from './by-subject.ts'
+import { claimsOn, fencedOf, placeOf, timelinesOf } from './by-subject.ts'
 import { copiesOf, type Copy } from './copies.ts'
 import { everyUnitOf, fleetIdOf, heardSince, registryDuring, sharesId, unitOf } from './registry-history.ts'
 import { wantedOn } from './wanted-on.ts'
@@ -69,12 +69,30 @@ function isRerunBySystemd(view: View, { file }: Rerun): boolean {
 
 const daemonsOf = timelinesOf('fleet.started', toldBy)
 
-/** A new daemon cannot tell whether a start ever was under way, and a machine that gave its units up begins anew with them. */
-function hasForgotten(view: View, { ended, again, file, id }: Rerun): boolean {
-  const [from, until] = [ended.up.at - view.tuning.callTimeoutMs, heardBy(view, again.up.at)]
-  const isFenced = !file.requirements.global && fencedOf(view, id).hasBetween(from, until)
-  return isFenced || daemonsOf(view, again.machine).hasBetween(from, until)
+const statesOn = timelinesOf('unit.state', placeOf)
+
+/** A new daemon cannot tell whether a start ever was under way, unless it has taken the unit over while that ran. */
+function hasNewDaemon(view: View, rerun: Rerun): boolean {
+  const { ended, again, file, id } = rerun
+  const { callTimeoutMs } = view.tuning
+  const daemon = daemonsOf(view, again.machine).lastUntil(heardBy(view, again.up.at))
+  if (daemon === undefined || daemon.at < startBegan(view, rerun) - callTimeoutMs) return false
+  return !claimsOn(view, placeOf({ unit: file.name, machine: id })).hasBetween(daemon.at, ended.end.at - callTimeoutMs)
 }
+
+/** Of the run that has ended: its `ExecStartPre=` may have taken long. */
+function startBegan(view: View, { ended, file, id }: Rerun): number {
+  const states = statesOn(view, placeOf({ unit: file.name, machine: id }))
+  let began = ended.up.at
+  for (let state = states.lastBefore(began); state?.active === 'activating'; state = states.lastBefore(began))
+    began = state.at
+  return began
+}
+
+/** A machine that gave its units up begins anew with them. */
+const wasFenced = (view: View, { ended, again, file, id }: Rerun): boolean =>
+  !file.requirements.global &&
+  fencedOf(view, id).hasBetween(ended.up.at - view.tuning.callTimeoutMs, heardBy(view, again.up.at))
 
 /** Its machine has to stop it then, and to start it with the next claim. */
 const lostItsClaim = (view: View, { ended, again, file, id }: Rerun): boolean =>
@@ -91,4 +109,4 @@ function wasAskedAnew(view: View, { ended, again, file, id }: Rerun): boolean {
 }
 
 /** The cheap ones first. */
-const REASONS = [isRerunBySystemd, hasForgotten, lostItsClaim, wasAskedAnew]
+const REASONS = [isRerunBySystemd, wasFenced, hasNewDaemon, lostItsClaim, wasAskedAnew]

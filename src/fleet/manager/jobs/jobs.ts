@@ -54,6 +54,11 @@ export class Jobs {
     return kind === 'start' || kind === 'restart'
   }
 
+  /** Whether a job will stop it, perhaps only after others. */
+  isToStop(unit: UnitName): boolean {
+    return this.#jobs.get(unit)?.kind === 'stop'
+  }
+
   /** Starts a unit, and the units that it requires or wants. */
   *start(name: UnitName): Program<Outcome<void>> {
     if (this.isNamed(name)) {
