@@ -41,7 +41,7 @@ import { wrongClocks } from './wrong-clocks-arbitrary.ts'
 /** The steps that it adds to a schedule: none where that has no cluster for it. */
 type Story = (schedule: Schedule, chance: number) => readonly Step[]
 
-/** Whether a schedule gets the story. */
+/** Whether a schedule, with the stories that it has got so far, gets the story. */
 type Share = (chance: number, schedule: Schedule) => boolean
 
 /** Schedules are dealt into so many lots. Two stories that have no lot in common never meet. */
@@ -72,7 +72,7 @@ const publishing =
   (chance, schedule) =>
     share(chance, schedule) && !quarter(3)(chance, schedule)
 
-/** Not beside `memberLost` and `leavesUnheard`: of a cluster that has lost its majority, or all workers, nothing can be said. */
+/** Not beside `memberLost`, `leavesUnheard` or any other loss: of a cluster that has lost its majority, or all workers, nothing can be said. */
 const losingNoOther =
   (share: Share): Share =>
   (chance, schedule) =>
@@ -125,8 +125,10 @@ const STORIES: readonly (readonly [Story, Share])[] = [
 
 export function withLateChanges(schedule: Schedule): Schedule {
   const chance = scattered(schedule.seed)
-  const late = STORIES.flatMap(([story, share]) => (share(chance, schedule) ? story(schedule, chance) : []))
-  return late.length === 0 ? schedule : { ...schedule, steps: keptClosed([...schedule.steps, ...late]) }
+  const steps = [...schedule.steps]
+  const soFar = { ...schedule, steps }
+  for (const [story, share] of STORIES) if (share(chance, soFar)) steps.push(...story(schedule, chance))
+  return steps.length === schedule.steps.length ? schedule : { ...schedule, steps: keptClosed(steps) }
 }
 
 /** A machine that stands by is there to be added. */
