@@ -68,6 +68,13 @@ export class LoadedUnit {
     else if (isFirst) yield* this.#around.changed()
   }
 
+  /** A start of it waits for other units. Until that begins it is not one that has run and ended, whatever it did before. */
+  *waits(): Program<void> {
+    if (this.#startedFrom === undefined || this.run.active !== 'inactive') return
+    this.#startedFrom = undefined
+    yield* this.#around.changed()
+  }
+
   /** Whether a start that had not begun was dropped, and none was asked for since. */
   *setCalledOff(isSo: boolean): Program<void> {
     if (isSo === this.#isCalledOff) return

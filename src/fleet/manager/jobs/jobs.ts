@@ -119,6 +119,10 @@ export class Jobs {
     }
     for (const [unit, isSo] of calledOff) yield* unit.setCalledOff(isSo) // only now: jobs may begin with any change
     yield* this.look()
+    for (const name of plan.keys()) {
+      const job = this.#jobs.get(name)
+      if (job?.kind === 'start' && !job.began) yield* job.unit.waits()
+    }
   }
 
   *#further(name: UnitName, job: Job): Program<void> {
