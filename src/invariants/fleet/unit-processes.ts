@@ -85,9 +85,11 @@ export class UnitProcesses {
     return (this.#joined.get(id) ?? machine) === machine
   }
 
-  #shown({ unit, machine: id, load, active }: EventOf<'unit.state'>): void {
+  #shown({ unit, machine: id, load, active, sub }: EventOf<'unit.state'>): void {
     if (load === 'not-found') this.#tried.get(unit)?.delete(id)
     else if (active === 'failed') this.#hasTried(unit, id, true)
+    else if (active === 'activating' && sub !== 'auto-restart')
+      this.#fenced.get(id)?.delete(unit) // it is started again, come what may
     else if (active === 'deactivating' && this.#recalled.has(unit) && this.runs(id, unit)) {
       this.#stopped.set(unit, (this.#stopped.get(unit) ?? new Set()).add(id))
     }
