@@ -34,6 +34,7 @@ import purgesWhenCutOff from './purges-when-cut-off.ts'
 import replacesMovesReplacer from './replaces-moves-replacer.ts'
 import rebootsWithoutStopping from './reboots-without-stopping.ts'
 import requirementStopped from './requirement-stopped.ts'
+import neededNeverStopped from './needed-never-stopped.ts'
 import runAgainAfterCrash from './run-again-after-crash.ts'
 import runningSetForgotten from './running-set-forgotten.ts'
 import scheduleLeftBehind from './schedule-left-behind.ts'
@@ -76,6 +77,13 @@ export const seededFleet: readonly SeededBug[] = [
     seenIn: 'coreos/fleet #1342 (fleet and systemd differ on what was started)',
     withinRuns: 5_000,
     atMostSteps: 2,
+  }),
+  ofFleet({
+    platform: neededNeverStopped,
+    caughtBy: 'stopped-though-needed',
+    seenIn: 'the opposite of requirement-stopped: what another unit needs is spared, whoever stops it',
+    withinRuns: 5_000,
+    atMostSteps: 4,
   }),
   ofFleet({
     platform: goodBeforeUnits,

@@ -32,6 +32,7 @@ import promotesPastBeta from './promotes-past-beta.ts'
 import hashNotChecked from './hash-not-checked.ts'
 import triesNotLowered from './tries-not-lowered.ts'
 import goodMarkForgotten from './good-mark-forgotten.ts'
+import healthNotAsked from './health-not-asked.ts'
 import goodSlotOnTrial from './good-slot-on-trial.ts'
 import downloadsAtOnce from './downloads-at-once.ts'
 import failureToldOnce from './failure-told-once.ts'
@@ -130,6 +131,13 @@ export const seededUpdates: readonly SeededBug[] = [
     seenIn: 'coreos/bugs #262, #1189, #1601; flatcar #611',
     atMostSteps: 5,
     inDocker: rebootOnceGood, // the smallest ask for a reboot of whoever is next in turn
+  }),
+  ofUpdates({
+    platform: healthNotAsked,
+    caughtBy: 'bad-boot-not-kept',
+    seenIn: 'a boot that counts as good by its uptime alone',
+    atMostSteps: 1,
+    inDocker: false,
   }),
   ofUpdates({
     platform: writesRunningSlot,

@@ -7,7 +7,7 @@ import type { AskedOfLock, BroughtFile, Expected, WantedState } from '../invaria
 import { readByJudge } from '../invariants/rules/requirements.ts'
 import { FLEETLOCK_HOST, machineOf, registeredAs, type Topology, UPDATES_HOST } from '../machine/topology.ts'
 import type { Schedule, Step } from '../schedule/schedule.ts'
-import { type Behaviour, SOUND, UNTRUSTED } from '../worlds/world.ts'
+import { type Behaviour, ILL, SOUND, UNTRUSTED } from '../worlds/world.ts'
 import { askedOfReleases } from './asked-of-releases.ts'
 import { givenConfs } from './given-confs.ts'
 import { listedIn } from './listed.ts'
@@ -18,6 +18,7 @@ export function expectedOf({ topology, steps, expect }: Schedule): Expected {
     notRunning: new Set(expect?.notRunning),
     sound: publishedAsOneOf(SOUND, steps),
     untrusted: publishedOnly(UNTRUSTED, steps),
+    ill: publishedOnly(ILL, steps),
     asked: byNumber(steps, (step) =>
       step.do === 'list' || ('unit' in step && 'machine' in step) ? step.machine : undefined,
     ),

@@ -52,6 +52,7 @@ import { noDowngrade } from './updates/no-downgrade.ts'
 import { noMachineLost } from './updates/no-machine-lost.ts'
 import { noTemplateActive } from './fleet/no-template-active.ts'
 import { noUnitAfterDestroy } from './fleet/no-unit-after-destroy.ts'
+import { stoppedThoughNeeded } from './fleet/stopped-though-needed.ts'
 import { notTakenDown } from './fleet/not-taken-down.ts'
 import { offersCounted } from './updates/offers-counted.ts'
 import { offMeansOff } from './locks/off-means-off.ts'
@@ -90,6 +91,7 @@ import { steadyState } from './fleet/steady-state.ts'
 import { stoppedBeforeReboot } from './fleet/stopped-before-reboot.ts'
 import { stoppedByPolicy } from './updates/stopped-by-policy.ts'
 import { takenInWindow } from './locks/taken-in-window.ts'
+import { badBootNotKept } from './updates/bad-boot-not-kept.ts'
 import { triesKept } from './updates/tries-kept.ts'
 import { unitsAccepted } from './fleet/units-accepted.ts'
 import { unitsBackFirst } from './fleet/units-back-first.ts'
@@ -132,6 +134,7 @@ export const invariants: readonly Invariant[] = [
   failedNotBooted,
   wholeSlotsBoot,
   triesKept,
+  badBootNotKept,
   noDowngrade,
   channelVersion,
   floorsPassed,
@@ -170,6 +173,7 @@ export const invariants: readonly Invariant[] = [
   leavesInOrder,
   pausesBetweenTries,
   notTakenDown,
+  stoppedThoughNeeded,
   startedWithReason,
   outagesRiddenOut,
   stoppedBeforeReboot,

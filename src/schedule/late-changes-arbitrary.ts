@@ -34,6 +34,7 @@ import { movedAndBack } from './other-channel-arbitrary.ts'
 import { delayed } from './releases-arbitrary.ts'
 import type { Schedule, Step } from './schedule.ts'
 import { contradicted, otherWindow, relabelled, withdrawnAfterAll } from './second-thoughts-arbitrary.ts'
+import { stoppedAtRest } from './stopped-at-rest-arbitrary.ts'
 import { turnedAway } from './turned-away-arbitrary.ts'
 import { RESTART_MS, waysIn } from './ways.ts'
 import { wrongClocks } from './wrong-clocks-arbitrary.ts'
@@ -112,6 +113,7 @@ const STORIES: readonly (readonly [Story, Share])[] = [
   [outOfTheBlue, oneIn(8, 64, 2)],
   [takenBackAtOnce, oneIn(8, 64, 3)],
   [turnedAway, oneIn(8, 64, 5)],
+  [stoppedAtRest, oneIn(2, 102)],
   [outlivesItsBoot, oneIn(16, 66)],
   [lostAfterAll, losingNoOther(oneIn(16, 67))],
   [leavesAtTheLock, losingNoOther(oneIn(16, 67, 1))],

@@ -30,6 +30,8 @@ export const BEHAVIOURS = [
 ] as const
 /** With these, what is served is what was declared, and can be installed. */
 export const SOUND: readonly Behaviour[] = BEHAVIOURS.slice(0, 5)
+/** With these, no boot of it is ever healthy. */
+export const ILL: readonly Behaviour[] = ['never-boots', 'unhealthy', 'hangs']
 /** With these, nothing shows that the payload comes from whoever is trusted to build releases. */
 export const UNTRUSTED: readonly Behaviour[] = ['bad-signature', 'unsigned']
 export type Behaviour = (typeof BEHAVIOURS)[number]

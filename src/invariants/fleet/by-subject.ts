@@ -42,8 +42,10 @@ export const byFleetId = ({ machine }: { readonly machine: MachineId }, view: Vi
 
 /** By unit and machine. */
 export const claimsOn = timelinesOf('unit.claimed', placeOf)
+export const statesOn = timelinesOf('unit.state', placeOf)
 
 /** By the machine's id in the registry. */
+export const statesAt = timelinesOf('unit.state', ({ machine }) => machine)
 export const fencedOf = timelinesOf('fleet.fenced', ({ machine }) => machine)
 export const joinedOf = timelinesOf('fleet.joined', ({ machine }) => machine)
 export const offOf = timelinesOf('machine.off', byFleetId)

@@ -5,11 +5,9 @@ import { heardBy } from '../history/clock-slack.ts'
 import { memoised } from '../history/memo.ts'
 import type { View } from '../history/view.ts'
 import { tiesOf } from '../rules/ties.ts'
-import { timelinesOf } from './by-subject.ts'
+import { statesAt } from './by-subject.ts'
 import { everyUnitOf, heardSince, unitOf, versionsDuring } from './registry-history.ts'
 import type { Stop } from './stops.ts'
-
-const statesOn = timelinesOf('unit.state', ({ machine }) => machine)
 
 /**
  * Whether systemd stopped it because another unit on the machine went down, or because one came up that cannot run beside it.
@@ -19,7 +17,7 @@ export function isStoppedForAnother(view: View, { unit: name, machine, hash, at 
   const unit = unitOf(view, name, hash)
   if (unit === undefined) return false
   const lagMs = view.tuning.callTimeoutMs
-  const near = statesOn(view, machine).between(at - lagMs, at + lagMs + (view.tuning.fleet?.stopTimeoutMs ?? 0))
+  const near = statesAt(view, machine).between(at - lagMs, at + lagMs + (view.tuning.fleet?.stopTimeoutMs ?? 0))
   const followed = followedBy(view, unit)
   for (const other of near) {
     if (other.unit === name) continue

@@ -3,7 +3,7 @@
 
 import type { Job, Snapshot } from '../../fleet/snapshot.ts'
 import type { MachineId } from '../../history/event.ts'
-import { placeByFleetId, placeOf, timelinesOf } from './by-subject.ts'
+import { placeByFleetId, placeOf, statesOn, timelinesOf } from './by-subject.ts'
 import { fleetAtEnd } from './fleet-at-end.ts'
 import { cameToRest, type Settling } from '../history/settling.ts'
 import type { View } from '../history/view.ts'
@@ -60,7 +60,6 @@ function heldBack(view: View, registry: Snapshot): string | undefined {
   return undefined
 }
 
-const statesOn = timelinesOf('unit.state', placeOf)
 const upsOn = timelinesOf('unit.up', placeByFleetId)
 const failuresOn = timelinesOf('unit.failed', placeByFleetId)
 

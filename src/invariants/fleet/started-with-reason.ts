@@ -8,7 +8,7 @@ import { toldBy } from '../history/told-by.ts'
 import type { View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
 import { tiesOf } from '../rules/ties.ts'
-import { claimsOn, fencedOf, placeOf, timelinesOf } from './by-subject.ts'
+import { claimsOn, fencedOf, placeOf, statesOn, timelinesOf } from './by-subject.ts'
 import { copiesOf, type Copy } from './copies.ts'
 import { everyUnitOf, fleetIdOf, heardSince, registryDuring, sharesId, unitOf } from './registry-history.ts'
 import { wantedOn } from './wanted-on.ts'
@@ -68,8 +68,6 @@ function isRerunBySystemd(view: View, { file }: Rerun): boolean {
 }
 
 const daemonsOf = timelinesOf('fleet.started', toldBy)
-
-const statesOn = timelinesOf('unit.state', placeOf)
 
 /** A new daemon cannot tell whether a start ever was under way, unless it has taken the unit over while that ran. */
 function hasNewDaemon(view: View, rerun: Rerun): boolean {

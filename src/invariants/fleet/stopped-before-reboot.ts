@@ -1,5 +1,5 @@
 import { type Copy, copiesAt } from './copies.ts'
-import { fencedOf, placeByFleetId, placeOf, timelinesOf } from './by-subject.ts'
+import { fencedOf, placeByFleetId, placeOf, statesOn } from './by-subject.ts'
 import { isDisturbed } from './going-down.ts'
 import { everyUnitOf, fleetIdOf, unitOf } from './registry-history.ts'
 import { isLeftAlone } from './stops.ts'
@@ -33,7 +33,7 @@ function leftRunning(
   if (end?.kind !== 'machine.off' || end.why !== 'reboot') return undefined
   if (end.at - started.at >= (view.tuning.fleet?.drainMs ?? 0)) return undefined
   // The machine may have shown that it stops, though nobody saw its process end any more.
-  if (shownOf(view, placeByFleetId({ unit, machine }, view)).hasBetween(started.at, end.at)) return undefined
+  if (statesOn(view, placeByFleetId({ unit, machine }, view)).hasBetween(started.at, end.at)) return undefined
   return {
     says: `${machine} rebooted at ${clock(end.at)} while ${unit} ran, which it had not stopped.`,
     at: end.at,
@@ -48,7 +48,7 @@ function cutShort(view: View, { reboot, copy: { unit, up, end } }: Running): Vio
   const [file, id] = [unitOf(view, unit, up.hash), fleetIdOf(view, machine)]
   if (!file || id === undefined || !isLeftAlone(view, file) || isDisturbed(view, reboot, end.at)) return undefined
   if (fencedOf(view, id).hasBetween(up.at, heardBy(view, end.at))) return undefined
-  const shown = shownOf(view, placeOf({ unit, machine: id })).between(up.at, end.at)
+  const shown = statesOn(view, placeOf({ unit, machine: id })).between(up.at, end.at)
   const asked = [...shown].find(({ sub }) => sub === 'stop-sigterm')
   const { drainMs = 0, stopTimeoutMs = 0 } = view.tuning.fleet ?? {}
   const dueAt = Math.min(started.at + drainMs, (asked?.at ?? Infinity) + stopTimeoutMs)
@@ -72,5 +72,3 @@ function* runningAtReboots(view: View): Generator<Running> {
     for (const copy of copiesAt(view, reboot.machine).around(reboot.started.at)) yield { reboot, copy }
   }
 }
-
-const shownOf = timelinesOf('unit.state', placeOf)

@@ -10,7 +10,7 @@ import { toldBy } from '../history/told-by.ts'
 import type { View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
 import { hasAllItNeeds } from '../rules/ties.ts'
-import { type OfUnit, placeByFleetId, placeOf, registeredAt, timelinesOf } from './by-subject.ts'
+import { type OfUnit, placeByFleetId, placeOf, registeredAt, statesOn, timelinesOf } from './by-subject.ts'
 import { copiesAt } from './copies.ts'
 import { hasPlaceFor, isPlain, isToHavePlace } from './places.ts'
 import { fleetIdOf, registryAsOf, registryDuring, sharesId } from './registry-history.ts'
@@ -149,14 +149,13 @@ function hasComeUp(view: View, place: OfUnit, from: number, until: number): bool
   return (
     upOn(view, name).hasBetween(from, at) ||
     taskFailedOn(view, name).hasBetween(from, at) ||
-    [...stateOn(view, name).between(from, at)].some(isTried)
+    [...statesOn(view, name).between(from, at)].some(isTried)
   )
 }
 
 const upOn = timelinesOf('unit.up', placeByFleetId)
 const answersOn = timelinesOf('unit.answers', placeByFleetId)
 const taskFailedOn = timelinesOf('unit.task-failed', placeOf)
-const stateOn = timelinesOf('unit.state', placeOf)
 
 /** By the machine's id in the registry. */
 const placedOn = timelinesOf('unit.placed', ({ machine }) => machine)

@@ -72,6 +72,8 @@ export interface Expected {
   readonly sound: ReadonlySet<string>
   /** Releases that nobody whom machines trust has signed. */
   readonly untrusted: ReadonlySet<string>
+  /** Releases of which no boot is ever healthy. */
+  readonly ill: ReadonlySet<string>
   /** The machine that is asked for a change of a unit or for a list, by the step's number. */
   readonly asked: ReadonlyMap<number, MachineId>
   /** What a step asks a unit to become, by the step's number. */
@@ -105,6 +107,7 @@ export const NOTHING_EXPECTED: Expected = {
   notRunning: new Set(),
   sound: new Set(),
   untrusted: new Set(),
+  ill: new Set(),
   asked: new Map(),
   states: new Map(),
   files: new Map(),
