@@ -42,7 +42,7 @@ function readinessHere({ unit, targetState }: DesiredUnit, here: ManagedUnit | u
   if (targetState === 'loaded') return 'back'
   if (isRefused(here.state)) return 'back'
   const { active, sub } = here.state
-  if (active === 'inactive') return here.started ? 'back' : 'away' // it has run and exited
+  if (active === 'inactive' || active === 'failed') return here.started ? 'back' : 'away' // it has had its turn
   if (active === 'active') return here.answers === false || here.answers === 'not-seen' ? 'silent' : 'back'
-  return active === 'failed' || sub === 'auto-restart' ? 'back' : 'away'
+  return sub === 'auto-restart' ? 'back' : 'away'
 }

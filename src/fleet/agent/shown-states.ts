@@ -41,7 +41,9 @@ export function* note(
 
 /** To other machines it would look like one that has run and ended, or like one that answers. */
 const isEarly = ({ state, started, answers }: ManagedUnit): boolean =>
-  state.active === 'inactive' ? !started : state.active === 'active' && answers === 'not-seen'
+  state.active === 'inactive' || state.active === 'failed'
+    ? !started
+    : state.active === 'active' && answers === 'not-seen'
 
 /** A unit's state has to be published again only if this text has changed. */
 export const textOf = (state: UnitState): string =>

@@ -70,7 +70,7 @@ export class LoadedUnit {
 
   /** A start of it waits for other units. Until that begins it is not one that has run and ended, whatever it did before. */
   *waits(): Program<void> {
-    if (this.#startedFrom === undefined || this.run.active !== 'inactive') return
+    if (this.#startedFrom === undefined || (this.run.active !== 'inactive' && this.run.active !== 'failed')) return
     this.#startedFrom = undefined
     yield* this.#around.changed()
   }

@@ -26,7 +26,7 @@ export interface ManagedUnit {
   readonly state: SystemdState
   /** A process of the unit may be alive. The unit has stopped only when this is false. */
   readonly alive: boolean
-  /** The unit was started since this file was written, and no start of it waits: if it is inactive now, it has run and ended. */
+  /** The unit was started since this file was written, and no start of it waits: if it is at rest now, it has had its turn. */
   readonly started: boolean
   /** Its last start never began: it waited for another unit, and was stopped with that. Absent: it is not so. */
   readonly calledOff?: true

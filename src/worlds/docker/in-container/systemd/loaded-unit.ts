@@ -70,6 +70,7 @@ export class LoadedUnit {
       active: active === undefined ? before.active : (ACTIVE[textOf(active)] ?? 'inactive'),
       sub: sub === undefined ? before.sub : textOf(sub),
     }
+    if (this.#runs && !this.starting) this.#startedFrom = this.read // for the sake of another unit
     return JSON.stringify(this.state) !== JSON.stringify(before)
   }
 
@@ -78,8 +79,12 @@ export class LoadedUnit {
     this.#startedFrom = this.read
   }
 
+  get #runs(): boolean {
+    return this.state.active !== 'inactive' && this.state.active !== 'failed'
+  }
+
   get stopped(): boolean {
-    return !this.starting && (this.state.active === 'inactive' || this.state.active === 'failed')
+    return !this.starting && !this.#runs
   }
 
   /**
@@ -97,9 +102,7 @@ export class LoadedUnit {
     const { name, file, state, answers } = this
     const alive =
       this.#hasLeftovers || (!this.stopped && !(state.active === 'active' && WITHOUT_PROCESS.has(state.sub)))
-    const runs = state.active !== 'inactive' && state.active !== 'failed'
-    const begun = this.starting && runs && this.read === file
-    const started = begun || this.#startedFrom === file
+    const started = this.starting ? this.#runs && this.read === file : this.#startedFrom === file
     return { name, hash: file.hash, options: file.options, state, alive, started, answers }
   }
 }
