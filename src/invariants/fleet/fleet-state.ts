@@ -11,7 +11,7 @@ import type { Snapshot } from '../../fleet/snapshot.ts'
 import type { Topology } from '../../machine/topology.ts'
 import { toldBy } from '../history/told-by.ts'
 import { JudgedRegistry } from '../rules/registry.ts'
-import { pendingOn } from './pending-on.ts'
+import { isStarting, pendingOn } from './pending-on.ts'
 import { sharedIdsIn } from './registry-history.ts'
 import { ShownUnits } from './shown-units.ts'
 import { UnitProcesses } from './unit-processes.ts'
@@ -167,6 +167,11 @@ export class FleetState {
   firstPending(isLost: (machine: MachineId) => boolean): string | undefined {
     for (const why of this.pendingWork(isLost)) return why
     return undefined
+  }
+
+  /** Whether systemd is starting a unit somewhere. That takes as long as the unit's own commands do. */
+  get hasStartUnderWay(): boolean {
+    return [...this.#shown.all.values()].some((here) => [...here.values()].some(isStarting))
   }
 
   /** All that is still to happen. */

@@ -38,6 +38,7 @@ export function* pendingOn(known: KnownOfUnits, id: MachineId): Generator<string
     const why = pendingFor(known, wanted, id, shown?.get(name), {
       isCalled: called.has(name) || timed.has(name),
       lacks,
+      mayWait: tiesOf(wanted.unit).starts.some((other) => isStarting(shown?.get(other))),
     })
     if (why !== undefined) yield why
   }
@@ -61,12 +62,21 @@ function* unreadableOn(
   }
 }
 
+interface Circumstances {
+  /** systemd starts it for another unit. */
+  readonly isCalled: boolean
+  /** A unit that it needs is not there. */
+  readonly lacks: boolean
+  /** One that is started with it is still starting. Meanwhile it is shown as it was before, also as failed. */
+  readonly mayWait: boolean
+}
+
 function pendingFor(
   { snapshot, processes, records }: KnownOfUnits,
   { unit, targetState }: DesiredUnit,
   id: MachineId,
   state: Shown | undefined,
-  { isCalled, lacks }: { readonly isCalled: boolean; readonly lacks: boolean },
+  { isCalled, lacks, mayWait }: Circumstances,
 ): string | undefined {
   const { name, hash, requirements } = unit
   if (state === undefined || state.hash !== hash) return `${name} is not loaded on ${id}`
@@ -77,6 +87,7 @@ function pendingFor(
   if (!requirements.global && snapshot.claims.get(name) !== id) return `${name} has not started on ${id}`
   if (!name.endsWith('.service')) return undefined // only services have main processes
   if (lacks) return undefined // systemd starts it only where the others are
+  if (mayWait && isAtRest(state) && records.of(id, name)?.early === true) return `${name} waits for its start on ${id}`
   if (isAtRest(state) && processes.isFenced(id, name)) return `${name} was killed on ${id}, and not started again`
   if (!REFUSED.has(state.load) && isAtRest(state) && !wasRefused(records, state)) {
     if (!processes.hasRun(id, name)) return `${name} was never started on ${id}`
@@ -102,8 +113,8 @@ const isAtRest = ({ active }: Shown): boolean => active === 'inactive' || active
 
 const isRunning = ({ active, sub }: Shown): boolean => active === 'active' && sub === 'running'
 
-/**
- * Whether a unit is being started or stopped. A service that waits for its automatic restart is not: it may loop for ever.
- */
-const isStartingOrStopping = ({ active, sub }: Shown): boolean =>
-  active === 'deactivating' || (active === 'activating' && sub !== 'auto-restart')
+/** A service that waits for its automatic restart is not: it may loop for ever. */
+export const isStarting = (state: Shown | undefined): boolean =>
+  state?.active === 'activating' && state.sub !== 'auto-restart'
+
+const isStartingOrStopping = (state: Shown): boolean => state.active === 'deactivating' || isStarting(state)

@@ -33,7 +33,12 @@ export const unitsAtOnce: Invariant = {
     let [since, isSeen] = [0, false]
     for (const event of view.events) {
       if (event.kind === 'phase' && event.phase === 'settle') break // from here on fleet-settles judges
-      if (!isSeen && event.at - since >= waitMs && isCalm(view, event.at - waitMs, event.at)) {
+      if (
+        !isSeen &&
+        event.at - since >= waitMs &&
+        !state.hasStartUnderWay &&
+        isCalm(view, event.at - waitMs, event.at)
+      ) {
         isSeen = true
         registry.at = since
         const why = state.firstPending((machine) => off.has(machine))
