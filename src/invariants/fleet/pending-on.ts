@@ -90,10 +90,12 @@ function pendingFor(
   if (mayWait && isAtRest(state) && records.of(id, name)?.early === true) return `${name} waits for its start on ${id}`
   if (isAtRest(state) && processes.isFenced(id, name)) return `${name} was killed on ${id}, and not started again`
   if (!REFUSED.has(state.load) && isAtRest(state) && !wasRefused(records, state)) {
-    if (!processes.hasRun(id, name)) return `${name} was never started on ${id}`
+    const isFollower = tiesOf(unit).follows.length > 0
+    // one that follows another may have been stopped with that before it had a main process
+    if (!processes.hasRun(id, name) && !(isFollower && hasHadItsTurn(records, state)))
+      return `${name} was never started on ${id}`
     // one that follows another may have been stopped with that, and its machine never heard of the order
-    if (processes.wasStopped(id, name) && tiesOf(unit).follows.length === 0)
-      return `${name} was stopped on ${id}, and not started again`
+    if (processes.wasStopped(id, name) && !isFollower) return `${name} was stopped on ${id}, and not started again`
   }
   return isRunning(state) && !processes.runs(id, name) ? `${name} is said to run on ${id}, and does not` : undefined
 }
@@ -104,6 +106,11 @@ function pendingFor(
  */
 function wasRefused(records: UnitRecords, { machine, unit, active }: Shown): boolean {
   return active === 'failed' && records.of(machine, unit)?.launched === true
+}
+
+function hasHadItsTurn(records: UnitRecords, { machine, unit }: Shown): boolean {
+  const record = records.of(machine, unit)
+  return record?.launched === true && record.early !== true
 }
 
 /** systemd does not start a unit whose file it cannot use. */
