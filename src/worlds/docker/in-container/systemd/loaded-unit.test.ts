@@ -15,7 +15,15 @@ test('a unit that systemd has run for another one has had its turn', () => {
   expect(unit.shown().started).toBe(true)
 })
 
-test.each(['inactive', 'failed'])('one that is %s has not while its next start waits', (state) => {
+test('a new file has not, while the old one runs on', () => {
+  const unit = loaded()
+  unit.hear({ ActiveState: 'active' })
+  unit.read = unit.file = { ...unit.file, hash: 'new' }
+  unit.hear({ ActiveState: 'active' })
+  expect(unit.shown().started).toBe(false)
+})
+
+test.each(['inactive', 'failed'])('a unit that is %s has not had its turn while its next start waits', (state) => {
   const unit = loaded()
   unit.started()
   unit.hear({ ActiveState: state })

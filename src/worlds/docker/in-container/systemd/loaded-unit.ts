@@ -64,13 +64,13 @@ export class LoadedUnit {
     const { LoadState: load, ActiveState: active, SubState: sub, ControlGroup: group, Type: type } = properties
     if (typeof group === 'string' && group !== '') this.group = group
     if (type !== undefined) this.notifies = type === 'notify'
-    const before = this.state
+    const [before, ran] = [this.state, this.#runs]
     this.state = {
       load: load === undefined ? before.load : (LOAD[textOf(load)] ?? 'error'),
       active: active === undefined ? before.active : (ACTIVE[textOf(active)] ?? 'inactive'),
       sub: sub === undefined ? before.sub : textOf(sub),
     }
-    if (this.#runs && !this.starting) this.#startedFrom = this.read // for the sake of another unit
+    if (!ran && this.#runs && !this.starting) this.#startedFrom = this.read // for the sake of another unit
     return JSON.stringify(this.state) !== JSON.stringify(before)
   }
 
