@@ -1,6 +1,7 @@
 // `npm run bench`: how fast the simulation and the containers are on this machine, as medians. Never a test: figures
 // belong to a machine. Docker is measured where an engine answers.
 
+import { setFlagsFromString } from 'node:v8'
 import { Bench } from 'tinybench'
 import { simRows } from './sim.ts'
 import { dockerRows } from './docker.ts'
@@ -15,9 +16,11 @@ import { rolloutRows } from './rollout.ts'
 import type { Row } from './row.ts'
 import { startRows } from './start.ts'
 
+setFlagsFromString('--no-allocation-site-pretenuring') // as the commands do: src/cli/heap.ts
+
 const rows: Row[] = []
 const simulated = [
-  memoryRows, // before V8 has learnt from other trials what to make old
+  memoryRows, // before other trials have left anything on the heap
   simRows,
   rolloutRows,
   placementRows,

@@ -38,7 +38,6 @@ function outlivesKb(): number {
 }
 
 export function* memoryRows(): Generator<Row> {
-  setFlagsFromString('--no-allocation-site-pretenuring') // as `seatrial hunt` does
   const run = hunt({
     world: simWorld,
     platform: reference,
@@ -56,7 +55,7 @@ export function* memoryRows(): Generator<Row> {
     yield row(`heap of a hunt after ${LATE.toLocaleString('en')} schedules`, late, 'MB')
     yield row(`the same, by that after ${EARLY.toLocaleString('en')}`, late / early, '×', { atMost: 1.2 })
     yield row('what outlives a trial', outlivesKb(), 'kB', { atMost: 100 })
-    return setFlagsFromString('--allocation-site-pretenuring')
+    return
   }
   throw new Error('the hunt ended early')
 }

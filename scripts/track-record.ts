@@ -4,11 +4,14 @@
 //   npm run track-record                  how soon each seeded bug is found, and how small it becomes
 //   npm run track-record -- --minima      in how many schedules the finds of a bug end: see minima.ts
 //   npm run track-record -- --mutants     what became of the small mistakes that `npm run mutants` drew last
+import { setFlagsFromString } from 'node:v8'
 import { seededBugs } from '../platforms/seeded-bugs/index.ts'
 import { measuredFinds, printShare } from './track-record/finds.ts'
 import { measuredMinima } from './track-record/minima.ts'
 import { drawnMutants } from './track-record/mutants.ts'
 import { writeSection } from './track-record/page.ts'
+
+setFlagsFromString('--no-allocation-site-pretenuring') // as `seatrial hunt` does
 
 const share = /^(\d+)\/(\d+)$/.exec(process.argv.at(-1) ?? '')
 if (share) printShare(Number(share[1]), Number(share[2]))

@@ -1,6 +1,5 @@
 // `seatrial hunt`: draws schedules and runs them in the simulation, and shows each bug that they bring to light once.
 
-import { setFlagsFromString } from 'node:v8'
 import type { Command } from 'commander'
 import { BATCH } from '../../harness/draws.ts'
 import type { DrawnFleet, DrawnUpdates, Pace } from '../../schedule/arbitrary.ts'
@@ -10,6 +9,7 @@ import { hasFleet } from '../../machine/topology.ts'
 import { printableLine } from '../../reporting/printable.ts'
 import { type ContainerFlags, refuseWithoutCompose } from '../containers/flags.ts'
 import { EXIT, exitOf, type ExitCode, UsageError } from '../exit.ts'
+import { keepTrialsYoung } from '../heap.ts'
 import { readAround, wordsOf } from '../hunting/around.ts'
 import { HuntThreads } from '../hunting/drive.ts'
 import { huntedOf } from '../hunting/hunted.ts'
@@ -61,8 +61,7 @@ export interface HuntCommandOptions extends ContainerFlags {
 export async function huntCommand(options: HuntCommandOptions, command?: Command): Promise<ExitCode> {
   if (options.compose) return (await import('./hunt-containers.ts')).huntContainersCommand(options, command)
   refuseWithoutCompose(options)
-  // V8 makes objects old at once where their like have lived long. Those of a trial all end with it, and would keep each other.
-  setFlagsFromString('--no-allocation-site-pretenuring')
+  keepTrialsYoung()
   const { invariant, queue } = options
   const isTyped = (name: string): boolean => command?.getOptionValueSource(name) === 'cli'
   if ((options.join || isTyped('campaign')) && queue === undefined) {

@@ -6,6 +6,7 @@ import { withUnits } from '../../schedule/with-units.ts'
 import { type ContainerFlags, refuseWithoutCompose } from '../containers/flags.ts'
 import { type ExitCode, UsageError } from '../exit.ts'
 import { readSchedule } from '../files.ts'
+import { keepTrialsYoung } from '../heap.ts'
 import { Interrupt } from '../interrupt.ts'
 import { loadPlatform } from '../platforms.ts'
 import { type RecordedRun, recordRun } from '../record-run.ts'
@@ -41,6 +42,7 @@ export async function runCommand(file: string | undefined, options: RunOptions, 
 /** Runs a schedule once, and keeps the run. @param called what to call it, where it has no name itself */
 export async function runSchedule(schedule: Schedule, called: string, options: RunOptions): Promise<RecordedRun> {
   const { world, platform: platformPath, out } = options
+  keepTrialsYoung()
   const platform = await loadPlatform(platformPath)
   using interrupt = new Interrupt()
   const line = progress(`running ${called} in ${world}`, options.json === true)

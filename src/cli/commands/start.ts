@@ -4,6 +4,7 @@
 import { existsSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { EXIT, type ExitCode } from '../exit.ts'
+import { keepTrialsYoung } from '../heap.ts'
 import { paint, print } from '../terminal.ts'
 import { huntOnce } from './hunt.ts'
 
@@ -16,6 +17,7 @@ const FIND_WITHIN_MS = 60_000
 const SEEDED = 'platforms/seeded-bugs/unlock-by-stranger.ts'
 
 export async function startCommand(options: { readonly seed?: number; readonly seconds: number }): Promise<ExitCode> {
+  keepTrialsYoung()
   const seed = options.seed ?? SEED
   const budget = { seed, maxRuns: 1_000_000, maxMs: options.seconds * 1000, pace: 'mixed' } as const
 
