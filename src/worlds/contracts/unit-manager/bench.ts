@@ -125,6 +125,10 @@ export class Trial {
     return this.machine.run(this.#manager.unload(name))
   }
 
+  isStopping(name: UnitName): boolean | undefined {
+    return this.#manager.isStopping?.(name)
+  }
+
   unit(name: UnitName): ManagedUnit | undefined {
     return this.#manager.units().find((each) => each.name === name)
   }

@@ -11,6 +11,7 @@ import {
   service,
   SLEEPS,
   STOP_TIMEOUT_MS,
+  unit,
   type UnitMachine,
 } from './bench.ts'
 
@@ -41,6 +42,18 @@ export function stopPromises(machine: () => UnitMachine): void {
     await on.launch(unsaid, service(`${SERVES} --ignore-term`))
     await on.serves(true)
     expect(await on.takes('stop', unsaid, 'failed/failed')).toBeGreaterThanOrEqual(STOP_TIMEOUT_MS)
+  })
+
+  promise('a stop that waits for another unit is known of, though the unit looks active', machine, async (on) => {
+    const [a, b] = [on.name('a.service'), on.name('b.service')]
+    await on.launch(a, service(SLEEPS))
+    await on.launch(b, unit([`Requires=${a}`, `After=${a}`], `${SERVES} --ignore-term`, 'TimeoutStopSec=1'))
+    await on.serves(true)
+    expect(on.isStopping(a)).toBe(false)
+    await on.stop(a)
+    expect([on.shown(a), on.isStopping(a)]).toEqual(['active/running', true])
+    await on.reaches(a, 'inactive/dead')
+    expect(on.isStopping(a)).toBe(false)
   })
 
   promise('another signal may end it', machine, async (on) => {

@@ -33,6 +33,8 @@ export class LoadedUnit {
   unloading = false
   /** A start was requested, and its job has not ended. */
   starting = false
+  /** A stop was requested, and it has not been seen at rest since. */
+  stopping = false
   /** The job of that start, once systemd has accepted it. */
   job: Job | undefined
   state: SystemdState = { load: 'not-found', active: 'inactive', sub: 'dead' }
@@ -71,6 +73,7 @@ export class LoadedUnit {
       sub: sub === undefined ? before.sub : textOf(sub),
     }
     if (!ran && this.#runs && !this.starting) this.#startedFrom = this.read // for the sake of another unit
+    if (!this.#runs) this.stopping = false
     return JSON.stringify(this.state) !== JSON.stringify(before)
   }
 

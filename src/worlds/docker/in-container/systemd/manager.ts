@@ -81,6 +81,10 @@ export class SystemdManager implements RunningManager {
     return this.#shown
   }
 
+  isStopping(name: UnitName): boolean {
+    return this.#units.get(name)?.stopping === true
+  }
+
   subscribe(mailbox = new Mailbox<'changed'>()): Mailbox<'changed'> {
     this.#subscribers.push(mailbox)
     return mailbox
@@ -122,6 +126,7 @@ export class SystemdManager implements RunningManager {
     if (!unit) return fail(notFound(name))
     if ((yield* now()) >= this.#deadlines.until(name)) return fail(`Unit ${name} is past its deadline.`)
     unit.starting = true
+    unit.stopping = false
     this.#changed()
     if (this.#next.get(name) === unit) return DONE // it is started once it is loaded
     const ordered = yield* this.#order((client) => client.start(name, (job) => (unit.job = job)))
@@ -134,6 +139,7 @@ export class SystemdManager implements RunningManager {
     const unit = this.#unitFor(name)
     if (unit && this.#next.get(name) === unit) unit.starting = false
     else if (!this.#units.has(name)) return fail(`Unit ${name} not loaded.`)
+    if (unit && !unit.stopped) unit.stopping = true
     const ordered = yield* this.#order((client) => client.stop(name))
     return unit?.stopped ? DONE : ordered // systemd refuses to stop a unit with an unreadable file, but then it has stopped already
   }
