@@ -1,8 +1,8 @@
-// A machine that is removed while it asks for the lock takes no slot with it, and the judge sees one that does.
+// A machine that is removed while it asks for the lock takes no slot with it and stays off, and the judge sees one that does not.
 
 import { expect, test } from '@jest/globals'
 import { FLEET } from '../src/fleet/fleetd.ts'
-import { violatedBy } from '../src/harness/judge.ts'
+import { judge, violatedBy } from '../src/harness/judge.ts'
 import { runTrialNow } from '../src/harness/trial.ts'
 import type { Platform } from '../src/machine/platform.ts'
 import { reference } from '../src/machine/reference.ts'
@@ -53,3 +53,10 @@ test.each([10, 90, 150, 250, 350])('removed %i ms into its request, the referenc
 
 test('a machine that asks for a slot as it leaves breaks locks-drain', () =>
   expect(broken(removedAfter(10), leavesUnderLock)).toEqual(['locks-drain']))
+
+test('one that has agreed to go and then reboots breaks reboots-with-reason', () => {
+  const schedule = removedAfter(10)
+  const { events } = runTrialNow(simWorld, schedule, reference).recording
+  const rebooted = events.map((event) => (event.kind === 'machine.off' ? { ...event, why: 'reboot' as const } : event))
+  expect(violatedBy(judge(schedule, rebooted))).toContain('reboots-with-reason')
+})

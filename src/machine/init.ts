@@ -5,19 +5,25 @@ import { Mailbox } from '../runtime/mailbox.ts'
 import { Call, type Program, receive, send, sleep } from '../runtime/operation.ts'
 import { FIRMWARE_PORT, type Firmware } from './firmware.ts'
 
+type Down = Extract<Firmware, 'reboot' | 'off'>
+
 export class Init {
-  readonly #orders = new Mailbox<Extract<Firmware, 'reboot' | 'off'>>()
-  #goingDown = false
+  readonly #orders = new Mailbox<Down>()
+  #to: Down | undefined
 
   /** The machine will reboot or be off: nothing new may be begun on it. */
   get goingDown(): boolean {
-    return this.#goingDown
+    return this.#to !== undefined
+  }
+
+  /** From now on the machine is to go down in this way, unless another was decided before. Says which it is. */
+  decide(to: Down): Down {
+    return (this.#to ??= to)
   }
 
   /** Has the machine reboot, or go off for good. Only the first such request counts. It does not return. */
-  *takeDown(to: Extract<Firmware, 'reboot' | 'off'>): Program<void> {
-    this.#goingDown = true
-    yield* send(this.#orders, to)
+  *takeDown(to: Down): Program<void> {
+    yield* send(this.#orders, this.decide(to))
     yield* sleep(Infinity)
   }
 

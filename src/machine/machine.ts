@@ -198,6 +198,7 @@ function* nothing(): Program<void> {}
 
 function powerOff(init: Init): Answer {
   if (init.goingDown) return { says: GOING_DOWN }
+  init.decide('off') // a reboot may begin while the answer is on its way
   return { says: 'powers off', then: () => init.takeDown('off') }
 }
 

@@ -1,6 +1,7 @@
 import { BY_OPERATOR } from '../../machine/reboot.ts'
+import { appliedOf } from '../history/applied.ts'
 import { clock } from '../history/clock.ts'
-import { eventsAmong } from '../history/kinds.ts'
+import { eventsAmong, eventsOf } from '../history/kinds.ts'
 import type { View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
 
@@ -20,7 +21,7 @@ export const rebootsWithReason: Invariant = {
   nature: 'safety',
   cases: 'reboot',
   judge: (view) =>
-    each(begunIn(view), ({ says, at, id }) =>
+    each([...begunIn(view), ...insteadOfLeaving(view)], ({ says, at, id }) =>
       says === undefined ? undefined : { says: `${says}.`, at, events: [id] },
     ),
 }
@@ -38,5 +39,18 @@ function* begunIn(view: View): Generator<Begun> {
       const says = `${machine} began to reboot at ${clock(at)}, though since it booted no update was installed and nobody had asked it to`
       yield { says: asked.has(source) ? undefined : says, at, id }
     }
+  }
+}
+
+/** A machine that has agreed to be shut down for good has no reason any more. */
+function* insteadOfLeaving(view: View): Generator<Begun> {
+  for (const { step, outcome, at: agreedAt } of eventsOf(view, 'operator.answered')) {
+    const machine = view.expected.removes.get(step)
+    if (machine === undefined || outcome !== 'ok') continue
+    const askedAt = appliedOf(view).get(step)?.at ?? agreedAt
+    const off = eventsOf(view, 'machine.off').find((event) => event.machine === machine && event.at >= askedAt)
+    if (off?.why !== 'reboot' || off.at < agreedAt) continue // one that was off before the answer may have answered from its next boot
+    const says = `${machine} agreed at ${clock(agreedAt)} to be shut down for good, and rebooted at ${clock(off.at)}`
+    yield { says, at: off.at, id: off.id }
   }
 }
