@@ -62,12 +62,36 @@ describe('payload-fetched-again', () => {
 })
 
 describe('downloads-back-off', () => {
-  test('is violated by a machine that downloads a payload in vain again and again', () =>
+  const stepped = (story: Story): Story => {
+    story.say('conductor', { kind: 'step.applied', step: 1, does: 'publish' })
+    return story
+  }
+
+  test('is violated by a machine that downloads a payload in vain again and again, whatever else happens', () =>
     breaks(
-      refuse(offered(), 9),
+      refuse(stepped(refuse(offered(), 4)), 5),
       'downloads-back-off',
       /^m0 downloaded the payload of 2\.0\.0 in vain 9 times from 00:00\.0 to 00:00\.0\.$/,
     ))
+
+  const evenly = (story: Story, times: number): Story => {
+    for (let time = 0; time < times; time++) refuse(story.wait(300 * 5))
+    return story
+  }
+
+  test('is violated by one that checks seldom, and never waits longer than that', () => {
+    expect(about(evenly(offered(), 5).judged(), 'downloads-back-off')).toEqual({ kind: 'holds', judged: 5 })
+    breaks(
+      evenly(offered(), 6),
+      'downloads-back-off',
+      /5 times in a row by 00:07\.5, and did so again at 00:09\.0 already\.$/,
+    )
+  })
+
+  test('a step in between may have made it another payload', () => {
+    const story = stepped(evenly(offered(), 3))
+    expect(about(evenly(story, 3).judged(), 'downloads-back-off')).toEqual({ kind: 'holds', judged: 6 })
+  })
 
   test('holds for one that waits longer each time, and says nothing of a full disk', () => {
     const patient = offered()
