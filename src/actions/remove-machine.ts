@@ -23,7 +23,7 @@ export const removeMachineAction: Action<OnMachine<'remove-machine'>> = {
 }
 
 /** Of the machines that run units those that run no member: a quorum that is gone for good shows nothing more. */
-function expendable(topology: Topology): readonly MachineId[] {
+export function expendable(topology: Topology): readonly MachineId[] {
   const members = membersOf(topology)
   const workers = fleetOf(topology).filter((id) => !members.includes(id))
   return workers.length < 2 ? [] : workers

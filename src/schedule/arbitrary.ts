@@ -75,6 +75,9 @@ export function scheduleArbitrary(options: ScheduleOptions): fc.Arbitrary<Schedu
   )
 }
 
+/** Many choices follow from the seed (chance.ts). With its bias fast-check would give every fifth schedule one of some sixty. */
+const SEEDS = fc.noBias(fc.nat({ max: 0x7fffffff }))
+
 /** Without a cluster of one's own, what it is for must be known: always or never. */
 function schedulesOf(options: ScheduleOptions): fc.Arbitrary<Schedule> {
   const { topology, maxSteps, units = SAMPLE_UNITS } = options
@@ -83,7 +86,7 @@ function schedulesOf(options: ScheduleOptions): fc.Arbitrary<Schedule> {
   const clusters = (oneIn: number): fc.Arbitrary<Setting> =>
     topology ? plain : fc.oneof({ weight: oneIn - 1, arbitrary: plain }, { weight: 1, arbitrary: plain.chain(policed) })
   const seeded = (setting: Setting, storms: fc.Arbitrary<readonly Step[]>): fc.Arbitrary<Schedule> =>
-    fc.tuple(fc.nat({ max: 0x7fffffff }), storms).map(([seed, steps]) => {
+    fc.tuple(SEEDS, storms).map(([seed, steps]) => {
       const schedule = { seatrial: 'schedule' as const, version: 1 as const, seed, ...setting, steps }
       if (topology) return withShortHangs(withLateChanges(schedule))
       const varied = withSmallPages(withSameId(options.turns === true ? apartInTurns(schedule) : schedule))

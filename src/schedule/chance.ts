@@ -3,7 +3,7 @@
 import { drawAt } from '../runtime/random.ts'
 
 /**
- * Neighbours among seeds have nothing in common, and small ones are drawn often. One product would not do: those of two seeds always
+ * Neighbours among seeds have nothing in common. One product would not do: those of two seeds always
  * differ by the same amount, so one choice would fix all the others.
  */
 export const scattered = (seed: number): number => drawAt(0, seed) >>> 8

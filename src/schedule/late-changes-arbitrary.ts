@@ -9,6 +9,7 @@ import { hasFleet, membersOf } from '../machine/topology.ts'
 import { afterBadRelease } from './bad-release-arbitrary.ts'
 import { below, inTurn, oneOf, scattered } from './chance.ts'
 import { leasesEnded } from './ended-leases-arbitrary.ts'
+import { orderedGoingDown } from './going-down-arbitrary.ts'
 import { changedWhileHeldUp, outlivesItsBoot, rebootedWhileHeldUp, takenBackAtOnce } from './held-up-arbitrary.ts'
 import {
   askedElsewhere,
@@ -117,6 +118,7 @@ const STORIES: readonly (readonly [Story, Share])[] = [
   [outlivesItsBoot, oneIn(16, 66)],
   [lostAfterAll, losingNoOther(oneIn(16, 67))],
   [leavesAtTheLock, losingNoOther(oneIn(16, 67, 1))],
+  [orderedGoingDown, losingNoOther(oneIn(8, 106))],
   [byOldNews, oneIn(6, 69)],
   [leasesEnded, oneIn(6, 69, 1)],
   [meanwhile, oneIn(4, 68)],

@@ -10,8 +10,9 @@ import type { Schedule, Step, When } from './schedule.ts'
 import { RESTART_MS, waysIn } from './ways.ts'
 
 /**
- * Some calls of one program are held up, on their way there or back. While one of them is, the program is started anew, or an operator asks
- * for something once more; where it is about the lock, for a reboot.
+ * Some calls of one program are held up, on their way there or back: from an order on, from a step of its way, or early. While one of them
+ * is, the program is started anew, or its machine stands still until the answer is out of date, or an operator asks for something once
+ * more; where it is about the lock, for a reboot.
  * @param chance where the choices come from: the same number gives the same steps
  */
 export function meanwhile({ topology, tuning, steps }: Schedule, chance: number): readonly Step[] {
@@ -26,7 +27,8 @@ export function meanwhile({ topology, tuning, steps }: Schedule, chance: number)
   const { callTimeoutMs, reconcileMs } = tuning
   const heldMs = Math.ceil(callTimeoutMs / 4) + below(Math.floor(callTimeoutMs / 4))
   const orders = steps.filter((step) => !isFault(step) && step.do !== 'add-machine' && step.do !== 'remove-machine')
-  const from: When = (below(2) === 0 ? pick(orders)?.when : undefined) ?? { at: below(4 * callTimeoutMs) }
+  const onItsWay = way.steps.map((on): When => ({ on, machine, plusMs: 0 }))
+  const from = pick(pick([orders.map(({ when }) => when), onItsWay, []]) ?? []) ?? { at: below(4 * callTimeoutMs) }
   const held: Step = {
     ...{ when: from, do: 'lose-answer', machine, calls, applied: below(2) === 0, heldMs },
     ...(below(2) === 0 && { oneIn: 2 }),
@@ -41,6 +43,10 @@ export function meanwhile({ topology, tuning, steps }: Schedule, chance: number)
     machine,
     daemon: way.daemon,
     forMs: 1 + below(RESTART_MS),
+  }
+  if (below(4) === 0) {
+    const outOfDateMs = Math.max(callTimeoutMs, 2_000 * (tuning.fleet?.ttlSeconds ?? 0)) // with units: until it is given up
+    return [held, { when: then(soon), do: 'hang', machine, forMs: outOfDateMs + below(outOfDateMs) }]
   }
   if (way.daemon !== 'lock daemon') {
     const again = pick(orders)

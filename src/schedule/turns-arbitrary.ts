@@ -16,7 +16,7 @@ export function apartInTurns(schedule: Schedule): Schedule {
   const { topology, tuning, seed } = schedule
   // units have enough to do with reboots that follow each other
   if (hasFleet(topology)) return schedule
-  const chance = scattered(seed)
+  const chance = scattered(seed + 1) // not that of the late changes: each kind is to meet all of them
   switch (chance % KINDS) {
     case 0: {
       const soakMs = 4 * (tuning.bootMs + tuning.goodAfterMs)

@@ -18,7 +18,7 @@ export function unitGroup(setting: Setting, units: UnitPool): fc.Arbitrary<reado
     changedDuringCrash(setting, units),
     destroyedDuringCrash(setting, units),
     givenAnotherFile(setting, units),
-    ...(more.length > 0 ? [{ weight: 2, arbitrary: exchangedUnheard(setting, units) }] : []),
+    ...(more.length > 0 ? [{ weight: 3, arbitrary: exchangedUnheard(setting, units) }] : []),
     ...(units.needing ? [neededUnit(setting, units.needing)] : []),
     ...(more.length > 0 ? [askedWhileLost(setting, units)] : []),
     ...(more.length > 0 && units.conflicting

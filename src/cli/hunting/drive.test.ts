@@ -34,7 +34,7 @@ test('what held', async () => {
 })
 
 test('each bug once, also where several machines share the schedules', async () => {
-  const job: HuntJob = { ...JOB, maxRuns: 130, platform: seededBug('released-at-start'), quiet: 'never' }
+  const job: HuntJob = { ...JOB, seed: 2, maxRuns: 130, platform: seededBug('released-at-start'), quiet: 'never' }
   const of = async (given: HuntJob, workers: number) => {
     await using threads = new HuntThreads(given, { quiet: true, workers })
     return huntedOf(await threads.outcome, threads.ended, given, ABOUT)
