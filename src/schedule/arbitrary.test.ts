@@ -5,10 +5,11 @@ import { reboots } from '../actions/ask-reboot.ts'
 import { actions } from '../actions/index.ts'
 import { LADDER } from '../actions/versions.ts'
 import { faults } from '../faults/index.ts'
-import { hasUpdates, updatersOf } from '../machine/topology.ts'
+import { hasUpdates, membersOf, updatersOf } from '../machine/topology.ts'
 import { QUICK, QUICK_FLEET, REALISTIC, type Tuning } from '../machine/tuning.ts'
 import { compareVersions } from '../updates/version.ts'
 import { cluster, scheduleArbitrary } from './arbitrary.ts'
+import { isFault } from './kinds.ts'
 import type { Schedule, Step } from './schedule.ts'
 
 const of = <K extends Step['do']>({ steps }: Schedule, kind: K) =>
@@ -47,15 +48,20 @@ describe('drawn schedules', () => {
     expect(longestHang(false)).toBeGreaterThan(2 * QUICK.callTimeoutMs)
   })
 
-  test('a machine that changed its group is rebooted by hand, unless a full store may have left that group open', () => {
+  test('a machine that changed its group is rebooted by hand, unless a store that is full or in trouble at first may have left that group open', () => {
     const drawn = fc.sample(scheduleArbitrary({ pace: 'quick', updates: 'always', fleet: 'never' }), {
       seed: 1,
       numRuns: 1_500,
     })
-    const byHand = (isFull: boolean) =>
+    const mayFail = ({ steps, topology }: Schedule): boolean =>
+      steps.some((step) => {
+        const isEarly = isFault(step) && 'at' in step.when && step.when.at < 100
+        return step.do === 'fill-store' || (isEarly && 'machine' in step && membersOf(topology).includes(step.machine))
+      })
+    const byHand = (fails: boolean) =>
       new Set(
         drawn
-          .filter((schedule) => of(schedule, 'fill-store').length > 0 === isFull)
+          .filter((schedule) => mayFail(schedule) === fails)
           .flatMap((schedule) =>
             of(schedule, 'configure')
               .filter(({ text }) => text?.includes('LOCKSMITHD_GROUP=closed'))

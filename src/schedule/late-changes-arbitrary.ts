@@ -11,6 +11,7 @@ import { below, inTurn, oneOf, scattered } from './chance.ts'
 import { leasesEnded } from './ended-leases-arbitrary.ts'
 import { orderedGoingDown } from './going-down-arbitrary.ts'
 import { changedWhileHeldUp, outlivesItsBoot, rebootedWhileHeldUp, takenBackAtOnce } from './held-up-arbitrary.ts'
+import { isFault, namedBy } from './kinds.ts'
 import {
   askedElsewhere,
   askedTogether,
@@ -132,7 +133,7 @@ export function withLateChanges(schedule: Schedule): Schedule {
   const steps = [...schedule.steps]
   const soFar = { ...schedule, steps }
   for (const [story, share] of STORIES) if (share(chance, soFar)) steps.push(...story(schedule, chance))
-  return steps.length === schedule.steps.length ? schedule : { ...schedule, steps: keptClosed(steps) }
+  return steps.length === schedule.steps.length ? schedule : { ...schedule, steps: keptClosed(soFar) }
 }
 
 /** A machine that stands by is there to be added. */
@@ -256,9 +257,18 @@ function regrouped({ topology, tuning }: Schedule, chance: number): readonly Ste
 const CLOSED = 'closed'
 const REGROUPING = `LOCKSMITHD_GROUP=${CLOSED}\nREBOOT_STRATEGY=off\n`
 
-/** A full store may refuse to close the group both times. A reboot by hand would then break promises on any platform. */
-function keptClosed(steps: readonly Step[]): readonly Step[] {
-  if (!steps.some((step) => step.do === 'fill-store')) return steps
+/**
+ * A store that is full, or in trouble from the beginning, may fail to close the group both times. A reboot by hand would then break
+ * promises on any platform.
+ */
+function keptClosed({ topology, tuning, steps }: Schedule): readonly Step[] {
+  const members = membersOf(topology)
+  const hitsFirstWrite = (step: Step): boolean =>
+    isFault(step) &&
+    'at' in step.when &&
+    step.when.at < tuning.callTimeoutMs / 10 &&
+    namedBy(step).some((id) => members.includes(id))
+  if (!steps.some((step) => step.do === 'fill-store' || hitsFirstWrite(step))) return steps
   const moved = steps.flatMap((step) => (step.do === 'configure' && step.text === REGROUPING ? [step.machine] : []))
   return steps.filter((step) => step.do !== 'operator-reboot' || !moved.includes(step.machine))
 }
