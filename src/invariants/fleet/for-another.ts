@@ -1,23 +1,27 @@
 // What systemd does to a unit for the sake of another one: stopping a database stops the app that requires it.
 
 import type { Unit } from '../../fleet/unit.ts'
-import { heardBy } from '../history/clock-slack.ts'
+import type { MachineId } from '../../history/event.ts'
+import { CLOCK_SLACK_MS, heardBy } from '../history/clock-slack.ts'
+import { eventsOf } from '../history/kinds.ts'
 import { memoised } from '../history/memo.ts'
+import { Timeline } from '../history/timeline.ts'
 import type { View } from '../history/view.ts'
 import { tiesOf } from '../rules/ties.ts'
-import { statesAt } from './by-subject.ts'
+import { placeOf, statesAt } from './by-subject.ts'
 import { everyUnitOf, heardSince, unitOf, versionsDuring } from './registry-history.ts'
 import type { Stop } from './stops.ts'
 
 /**
  * Whether systemd stopped it because another unit on the machine went down, or because one came up that cannot run beside it.
- * The one that is ordered later stops first, so the other may follow.
+ * The one that is ordered later stops first, so the other may follow; and this one may have waited for others in turn.
  */
 export function isStoppedForAnother(view: View, { unit: name, machine, hash, at }: Stop): boolean {
   const unit = unitOf(view, name, hash)
   if (unit === undefined) return false
   const lagMs = view.tuning.callTimeoutMs
-  const near = statesAt(view, machine).between(at - lagMs, at + lagMs + (view.tuning.fleet?.stopTimeoutMs ?? 0))
+  const since = waitedSince(view, machine, name, at)
+  const near = statesAt(view, machine).between(since - lagMs, at + lagMs + (view.tuning.fleet?.stopTimeoutMs ?? 0))
   const followed = followedBy(view, unit)
   for (const other of near) {
     if (other.unit === name) continue
@@ -26,12 +30,46 @@ export function isStoppedForAnother(view: View, { unit: name, machine, hash, at 
     if (isUp && shutsOut(unit, unitOf(view, other.unit, other.hash))) return true
     if (!isRunning && followed.has(other.unit)) return true // as it restarts, what follows it does too
   }
-  return followed.size > 0 && wasCalledOff(view, followed, at)
+  return followed.size > 0 && wasCalledOff(view, followed, since, at)
 }
 
+/** Since when other units of the machine had been stopping, one after the other, as the stop of this one began. */
+function waitedSince(view: View, machine: MachineId, name: string, at: number): number {
+  const ended =
+    stoppingOn(view)
+      .get(machine)
+      ?.between(at - CLOCK_SLACK_MS, at + CLOCK_SLACK_MS) ?? []
+  const since = Math.min(at, ...Array.from(ended, ({ unit, from }) => (unit === name ? at : from)))
+  return since < at - CLOCK_SLACK_MS ? waitedSince(view, machine, name, since) : since
+}
+
+interface Stopping {
+  readonly unit: string
+  readonly machine: MachineId
+  readonly from: number
+  readonly until: number
+}
+
+/** Each time that a unit took to stop, by its machine and by when it was over. */
+const stoppingOn = memoised((view): ReadonlyMap<MachineId, Timeline<Stopping>> => {
+  const began = new Map<string, number>()
+  const all: Stopping[] = []
+  for (const state of eventsOf(view, 'unit.state')) {
+    const { unit, machine, active, at } = state
+    const from = began.get(placeOf(state))
+    if (active === 'deactivating') began.set(placeOf(state), from ?? at)
+    else if (from !== undefined) {
+      began.delete(placeOf(state))
+      all.push({ unit, machine, from, until: at })
+    }
+  }
+  const byMachine = Map.groupBy(all, ({ machine }) => machine)
+  return new Map([...byMachine].map(([machine, some]) => [machine, new Timeline(some, ({ until }) => until)]))
+})
+
 /** A unit that had ended shows nothing when it is stopped, and hands the stop on all the same. */
-function wasCalledOff(view: View, names: ReadonlySet<string>, at: number): boolean {
-  const from = heardSince(view, at - (view.tuning.fleet?.stopTimeoutMs ?? 0))
+function wasCalledOff(view: View, names: ReadonlySet<string>, since: number, at: number): boolean {
+  const from = heardSince(view, since - (view.tuning.fleet?.stopTimeoutMs ?? 0))
   return versionsDuring(view, from, heardBy(view, at)).some(
     (version) => version.at >= from && version.jobs.some(({ name, part }) => part !== 'job-state' && names.has(name)),
   )
