@@ -3,6 +3,7 @@
 import type { MachineId } from '../../history/event.ts'
 import type { Job, Snapshot } from '../snapshot.ts'
 import type { TargetState, Unit, UnitName } from '../unit.ts'
+import { conflicts } from './checks.ts'
 import { agentOn, clusterOf } from './cluster.ts'
 
 export interface DesiredUnit {
@@ -31,17 +32,20 @@ export function desiredOn(snapshot: Snapshot, machine: MachineId): Desired {
   const present = snapshot.machines.get(machine)
   if (present === undefined) return { units: new Map(), dropped: new Map(), unknown: [...snapshot.jobs.keys()] }
   const { settled } = agentOn(snapshot, present)
-  const { unknown, idleGlobals, scheduled } = clusterOf(snapshot)
+  const { unknown, idleGlobals, scheduled, possible } = clusterOf(snapshot)
+  /** Global units whose rival cannot be read: nobody can say which of the two is to be here. */
+  const inDoubt: UnitName[] = []
   const units = new Map<UnitName, DesiredUnit>()
   for (const name of [...settled.units.keys()].toSorted()) {
     const job = snapshot.jobs.get(name)
     const { unit, targetState } = job ?? {}
     if (!job || !unit || targetState === undefined || targetState === 'inactive') continue
-    units.set(name, { unit, targetState, job })
+    if (unit.requirements.global && [...possible].some((other) => conflicts(unit, ...other))) inDoubt.push(name)
+    else units.set(name, { unit, targetState, job })
   }
   const idle = [...(scheduled.get(machine)?.idle ?? []), ...idleGlobals].map((name) => [name, INACTIVE] as const)
   const dropped = new Map([...settled.dropped, ...idle].toSorted(([a], [b]) => (a < b ? -1 : 1)))
-  return { units, dropped, unknown }
+  return { units, dropped, unknown: inDoubt.length === 0 ? unknown : [...unknown, ...inDoubt].toSorted() }
 }
 
 export const INACTIVE = 'target state inactive'
