@@ -9,7 +9,7 @@ import { eventsAmong } from '../history/kinds.ts'
 import { toldBy } from '../history/told-by.ts'
 import type { View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
-import { hasAllItNeeds } from '../rules/ties.ts'
+import { hasAllItNeeds, tiesOf } from '../rules/ties.ts'
 import { type OfUnit, placeByFleetId, placeOf, registeredAt, statesOn, timelinesOf } from './by-subject.ts'
 import { copiesAt } from './copies.ts'
 import { hasPlaceFor, isPlain, isToHavePlace } from './places.ts'
@@ -120,7 +120,9 @@ function notServing(view: View, { up, id, from, until, during }: Absence): strin
   const isToRunThere = during.every((registry) => {
     const unit = toRunOn(to, registry.jobs.get(up.unit))
     const isClaimed = to === id || registry.claims.get(up.unit) === to
-    return isClaimed && unit?.hash === up.hash && hasAllOn(to, unit, registry.jobs)
+    return (
+      isClaimed && unit?.hash === up.hash && hasAllOn(to, unit, registry.jobs) && !startsUnreadable(unit, registry.jobs)
+    )
   })
   if (!isToRunThere) return undefined
   const place = { unit: up.unit, machine: to }
@@ -169,3 +171,14 @@ const hasAllOn = (id: MachineId, unit: Unit, jobs: Snapshot['jobs']): boolean =>
     const { unit: other, target, targetState = 'inactive' } = jobs.get(name) ?? {}
     return target === id && targetState !== 'inactive' ? other : undefined
   })
+
+/** Also in turn. Its start may wait for a unit that is left as it is, so no other machine can wait for it. */
+function startsUnreadable(unit: Unit, jobs: Snapshot['jobs']): boolean {
+  const started = new Set(tiesOf(unit).starts)
+  for (const name of started) {
+    const job = jobs.get(name)
+    if (job !== undefined && job.targetState === undefined) return true
+    for (const next of job?.unit ? tiesOf(job.unit).starts : []) started.add(next)
+  }
+  return false
+}
