@@ -199,6 +199,10 @@ const FLEET: Situations = {
     1,
     ({ steps }) => steps.some((step, at) => step.do === 'remove-machine' && steps[at - 1]?.do === 'ask-reboot'),
   ],
+  'a unit that is started, and whose record is garbled': [
+    3,
+    (one) => some('garble-state', ({ unit }) => some('start-unit', (start) => start.unit === unit)(one))(one),
+  ],
   'a record that nobody can read': [4, (one) => some('garble-state')(one) || some('leave-garbage')(one)],
 }
 

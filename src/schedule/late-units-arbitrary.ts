@@ -116,6 +116,15 @@ export function outOfTheBlue(schedule: Schedule, chance: number): readonly Step[
   return fault ? [fault] : []
 }
 
+/** A broken client garbles the record of a unit that has had time to start. Drawn by itself it mostly names one that is not there. */
+export function garbledInUse({ tuning: { callTimeoutMs }, steps }: Schedule, chance: number): readonly Step[] {
+  const unit = oneOf(startedBy(steps), chance, 107)
+  if (unit === undefined) return []
+  return [
+    { when: { at: 3 * callTimeoutMs + below(4 * callTimeoutMs, chance, 108) }, do: 'garble-state', unit, state: '' },
+  ]
+}
+
 /** So many units at most are named in one order. */
 const MOST_TOGETHER = 3
 
