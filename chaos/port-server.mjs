@@ -47,7 +47,8 @@ async function unitsPort() {
   const host = { name: 'm0', ports: { processes: (_, reply) => reply.answer(ok()) }, crashed, frozen: false }
   let version = 1
   let watching = []
-  const shown = () => ({ version, units: manager.units(), facts })
+  const stopping = () => manager.units().flatMap(({ name }) => (manager.isStopping(name) ? [name] : []))
+  const shown = () => ({ version, units: manager.units(), stopping: stopping(), facts })
   function* watch() {
     for (const changes = manager.subscribe(); ;) {
       yield* receive(changes)

@@ -70,13 +70,14 @@ export async function openUnitMachine(): Promise<UnitMachine> {
 interface Shown {
   readonly version: number
   readonly units: readonly ManagedUnit[]
+  readonly stopping: readonly string[]
   readonly facts: readonly Fact[]
 }
 
 class RemoteManager implements UnitManager {
   readonly #served: ServedPort
   readonly #subscribers: Mailbox<'changed'>[] = []
-  #shown: Shown = { version: 0, units: [], facts: [] }
+  #shown: Shown = { version: 0, units: [], stopping: [], facts: [] }
   #deadlines = 0
   #telling: NodeJS.Timeout | undefined
   #closed = false
@@ -97,6 +98,10 @@ class RemoteManager implements UnitManager {
 
   units(): readonly ManagedUnit[] {
     return this.#shown.units
+  }
+
+  isStopping(name: string): boolean {
+    return this.#shown.stopping.includes(name)
   }
 
   subscribe(mailbox = new Mailbox<'changed'>()): Mailbox<'changed'> {
