@@ -11,7 +11,6 @@ import { below, inTurn, oneOf, scattered } from './chance.ts'
 import { leasesEnded } from './ended-leases-arbitrary.ts'
 import { orderedGoingDown } from './going-down-arbitrary.ts'
 import { changedWhileHeldUp, outlivesItsBoot, rebootedWhileHeldUp, takenBackAtOnce } from './held-up-arbitrary.ts'
-import { isFault, namedBy } from './kinds.ts'
 import {
   askedElsewhere,
   askedTogether,
@@ -34,6 +33,7 @@ import { looked } from './looks-arbitrary.ts'
 import { meanwhile } from './meanwhile-arbitrary.ts'
 import { byOldNews } from './old-news-arbitrary.ts'
 import { movedAndBack } from './other-channel-arbitrary.ts'
+import { keptClosed, regrouped } from './regrouped-arbitrary.ts'
 import { delayed } from './releases-arbitrary.ts'
 import type { Schedule, Step } from './schedule.ts'
 import { contradicted, otherWindow, relabelled, withdrawnAfterAll } from './second-thoughts-arbitrary.ts'
@@ -226,54 +226,6 @@ function restartedMeanwhile({ topology, tuning, steps }: Schedule, chance: numbe
 
 /** So many members are a majority without one of them. */
 const LOSING_ONE = 3
-
-/**
- * While a machine reboots under the lock of its group it is taken over into another one, where nobody reboots for now, nor by hand.
- * Every second time it hears nothing when it first looks for its old slot.
- */
-function regrouped({ topology, tuning }: Schedule, chance: number): readonly Step[] {
-  const rebootable = reboots(topology)
-  const able = topology.machines.filter(
-    ({ id, strategy, channel, ...machine }) =>
-      strategy === 'etcd-lock' && channel !== undefined && machine.spare !== true && rebootable.includes(id),
-  )
-  const machine = oneOf(able, chance, 9)?.id
-  if (machine === undefined || membersOf(topology).length === 0) return []
-  const plusMs = below(tuning.goodAfterMs, chance, 10)
-  const unheard: Step = {
-    when: { on: 'boot.good', machine, plusMs: 0 },
-    ...{ do: 'lose-answer', machine, calls: 'reads', applied: false, forMs: 2 * tuning.callTimeoutMs },
-  }
-  // also by hand it would reboot beside its old group; said twice, since the store may be away at first
-  const closed = { do: 'set-max', group: CLOSED, max: 0 } as const
-  return [
-    { when: { at: 0 }, ...closed },
-    { when: { at: 0 }, do: 'ask-reboot', machine },
-    { when: { on: 'boot.started', machine, plusMs }, do: 'configure', machine, text: REGROUPING },
-    ...(below(2, chance, 24) === 0 ? [] : [unheard]),
-    { when: { on: 'boot.good', machine, plusMs: tuning.callTimeoutMs }, ...closed },
-    { when: { on: 'boot.good', machine, plusMs: 5 * tuning.callTimeoutMs }, do: 'operator-reboot', machine },
-  ]
-}
-
-const CLOSED = 'closed'
-const REGROUPING = `LOCKSMITHD_GROUP=${CLOSED}\nREBOOT_STRATEGY=off\n`
-
-/**
- * A store that is full, or in trouble from the beginning, may fail to close the group both times. A reboot by hand would then break
- * promises on any platform.
- */
-function keptClosed({ topology, tuning, steps }: Schedule): readonly Step[] {
-  const members = membersOf(topology)
-  const hitsFirstWrite = (step: Step): boolean =>
-    isFault(step) &&
-    'at' in step.when &&
-    step.when.at < tuning.callTimeoutMs / 10 &&
-    namedBy(step).some((id) => members.includes(id))
-  if (!steps.some((step) => step.do === 'fill-store' || hitsFirstWrite(step))) return steps
-  const moved = steps.flatMap((step) => (step.do === 'configure' && step.text === REGROUPING ? [step.machine] : []))
-  return steps.filter((step) => step.do !== 'operator-reboot' || !moved.includes(step.machine))
-}
 
 /**
  * An operator reboots a machine by hand. It stands still before it hears that it has its slot, and another operator frees that; or
