@@ -1,9 +1,10 @@
 import type { Snapshot } from '../fleet/snapshot.ts'
-import type { EventOf, MachineId } from '../history/event.ts'
+import type { MachineId } from '../history/event.ts'
 import { bootedWell } from './history/booted-well.ts'
 import { registryDuring, sharesId } from './fleet/registry-history.ts'
 import { held, type Invariant, undecided, violated } from './invariant.ts'
 import { placeOf } from './fleet/by-subject.ts'
+import { isStartingOrStopping } from './fleet/shown-units.ts'
 import { goneIn } from './history/gone.ts'
 import { eventsOf, hasSlots } from './history/kinds.ts'
 import { hasQuorum } from './history/quorum.ts'
@@ -61,9 +62,7 @@ function waitsForNothing(view: View, id: MachineId, { settle, judged }: Settling
   if (!hasQuorum(view) || eventsOf(view, 'store.quorum').some(({ at }) => at > since)) return false
   if (registryDuring(view, since, judged.at).some(waitsForEngine)) return false
   const states = new Map(eventsOf(view, 'unit.state').map((state) => [placeOf(state), state]))
-  const isOnItsWay = ({ active, sub }: EventOf<'unit.state'>): boolean =>
-    active === 'deactivating' || (active === 'activating' && sub !== 'auto-restart')
-  return ![...states.values()].some((state) => isOnItsWay(state) || state.at > since)
+  return ![...states.values()].some((state) => isStartingOrStopping(state) || state.at > since)
 }
 
 /** Nobody leads, or the units of a lost machine have yet to be given to others. */

@@ -5,6 +5,7 @@ import { desiredOn, type DesiredUnit } from '../../fleet/placement/desired.ts'
 import type { Snapshot } from '../../fleet/snapshot.ts'
 import type { EventOf, MachineId } from '../../history/event.ts'
 import { hasAllItNeeds, onCall, tiesOf } from '../rules/ties.ts'
+import { isStarting, isStartingOrStopping } from './shown-units.ts'
 import type { UnitProcesses } from './unit-processes.ts'
 import type { UnitRecords } from './unit-records.ts'
 
@@ -119,9 +120,3 @@ const REFUSED: ReadonlySet<string> = new Set(['bad-setting', 'error'])
 const isAtRest = ({ active }: Shown): boolean => active === 'inactive' || active === 'failed'
 
 const isRunning = ({ active, sub }: Shown): boolean => active === 'active' && sub === 'running'
-
-/** A service that waits for its automatic restart is not: it may loop for ever. */
-export const isStarting = (state: Shown | undefined): boolean =>
-  state?.active === 'activating' && state.sub !== 'auto-restart'
-
-const isStartingOrStopping = (state: Shown): boolean => state.active === 'deactivating' || isStarting(state)

@@ -41,3 +41,9 @@ export class ShownUnits {
     return !this.#isOfAnother(id, host) && this.#byId.delete(id)
   }
 }
+
+/** A service that waits for its automatic restart is not: it may loop for ever. */
+export const isStarting = (state: Shown | undefined): boolean =>
+  state?.active === 'activating' && state.sub !== 'auto-restart'
+
+export const isStartingOrStopping = (state: Shown): boolean => state.active === 'deactivating' || isStarting(state)

@@ -3,6 +3,7 @@
 
 import type { Event, EventOf, MachineId } from '../../history/event.ts'
 import { toldBy } from '../history/told-by.ts'
+import { isStarting } from './shown-units.ts'
 
 type Up = EventOf<'unit.up'>
 
@@ -85,10 +86,11 @@ export class UnitProcesses {
     return (this.#joined.get(id) ?? machine) === machine
   }
 
-  #shown({ unit, machine: id, load, active, sub }: EventOf<'unit.state'>): void {
+  #shown(state: EventOf<'unit.state'>): void {
+    const { unit, machine: id, load, active } = state
     if (load === 'not-found') this.#tried.get(unit)?.delete(id)
     else if (active === 'failed') this.#hasTried(unit, id, true)
-    else if (active === 'activating' && sub !== 'auto-restart')
+    else if (isStarting(state))
       this.#fenced.get(id)?.delete(unit) // it is started again, come what may
     else if (active === 'deactivating' && this.#recalled.has(unit) && this.runs(id, unit)) {
       this.#stopped.set(unit, (this.#stopped.get(unit) ?? new Set()).add(id))
