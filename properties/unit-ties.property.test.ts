@@ -1,6 +1,7 @@
 // Units that need others, as systemd and fleet treat them between them: what comes of each, and that no promise is broken.
 
 import { expect, test } from '@jest/globals'
+import neededNeverStopped from '../platforms/seeded-bugs/needed-never-stopped.ts'
 import { violatedBy } from '../src/harness/judge.ts'
 import { runTrialNow } from '../src/harness/trial.ts'
 import { reference } from '../src/machine/reference.ts'
@@ -27,11 +28,11 @@ const ordered = (orders: readonly Order[]): readonly Step[] =>
       ({ when: { at: 1_500 * index }, do: verb, machine: 'm0', unit, ...(text && { file: text }) }) as Step,
   )
 
-const played = (steps: readonly Step[]) =>
+const played = (steps: readonly Step[], platform = reference) =>
   runTrialNow(
     simWorld,
     { seatrial: 'schedule', version: 1, seed: 1, topology, tuning: fleetTimes(QUICK), steps },
-    reference,
+    platform,
   )
 
 test.each<[string, readonly Order[], readonly string[]]>([
@@ -62,3 +63,14 @@ test.each([
     expect([violatedBy(judgement), judgement.waits]).toEqual([[], undefined])
   },
 )
+
+test('a run that ends with a stop lasts until the stop has happened, or is overdue', () => {
+  const wanting = ordered([
+    ['start-unit', DB, file('')],
+    ['start-unit', APP, file(`Wants=${DB}`, TOGETHER)],
+  ])
+  const steps: Step[] = [...wanting, { when: { at: 5_000 }, do: 'stop-unit', machine: 'm0', unit: DB }]
+  const [obeyed, ignored] = [played(steps), played(steps, neededNeverStopped)]
+  expect([violatedBy(obeyed.judgement), violatedBy(ignored.judgement)]).toEqual([[], ['stopped-though-needed']])
+  expect(obeyed.recording.endedAt).toBeLessThan(ignored.recording.endedAt - 2 * QUICK.callTimeoutMs)
+})

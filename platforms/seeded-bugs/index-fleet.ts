@@ -83,7 +83,7 @@ export const seededFleet: readonly SeededBug[] = [
     caughtBy: 'stopped-though-needed',
     seenIn: 'the opposite of requirement-stopped: what another unit needs is spared, whoever stops it',
     withinRuns: 5_000,
-    atMostSteps: 4,
+    atMostSteps: 3,
   }),
   ofFleet({
     platform: goodBeforeUnits,

@@ -50,9 +50,7 @@ export function* conduct(written: Schedule, { orders, tellsLate = false }: Condu
   yield* all(steps)
 
   yield* phase('settle')
-  // what was held up by a fault (a write in the buffers of a member that hung) arrives only once that fault is mended
-  const atRest = stays(() => quiescence.quiet, tuning.callTimeoutMs)
-  const rest = yield* firstOf({ quiet: atRest, late: pause(tuning.settleMs) })
+  const rest = yield* firstOf({ quiet: comeToRest(quiescence, tuning), late: pause(tuning.settleMs) })
   if (rest.winner === 'quiet') yield* record<ConductorFact>({ kind: 'quiet' })
   yield* phase('judge')
 }
@@ -108,6 +106,12 @@ function* comeUp({ topology, tuning }: Schedule, quiescence: Quiescence): Progra
   yield* until(() => quiescence.well)
   if (membersOf(topology).length === 0) return
   while ((yield* range({ key: 'health' })).kind !== 'ok') yield* sleep(tuning.heartbeatMs)
+}
+
+function* comeToRest(quiescence: Quiescence, { callTimeoutMs }: Tuning): Program<void> {
+  // what was held up by a fault (a write in the buffers of a member that hung) arrives only once that fault is mended
+  do yield* stays(() => quiescence.quiet, callTimeoutMs)
+  while ((yield* now()) < quiescence.judgeableAt)
 }
 
 /** Waits until the condition is true, and true still after so long. */

@@ -9,6 +9,7 @@ import type { Setting } from '../machine/setting.ts'
 import { isFault } from '../schedule/kinds.ts'
 import type { Schedule, Step } from '../schedule/schedule.ts'
 import { FleetQuiescence } from './fleet-quiescence.ts'
+import { OrderedStops } from './ordered-stops.ts'
 import { UpdateQuiescence } from './update-quiescence.ts'
 
 const STAYS_OFF: ReadonlySet<string> = new Set(['lost', 'shutdown'])
@@ -25,12 +26,14 @@ export class Quiescence {
 
   readonly #updates: UpdateQuiescence
   readonly #fleet: FleetQuiescence
+  readonly #stops: OrderedStops
   readonly #schedule: Schedule
 
   constructor(schedule: Schedule) {
     this.#schedule = schedule
     this.#updates = new UpdateQuiescence(schedule)
     this.#fleet = new FleetQuiescence(schedule.topology)
+    this.#stops = new OrderedStops(schedule.tuning)
     for (const { id, spare } of schedule.topology.machines) {
       this.#bootNotGood.add(id)
       this.#neverBooted.add(id)
@@ -41,6 +44,7 @@ export class Quiescence {
   see(event: Event): void {
     this.#updates.see(event)
     this.#fleet.see(event)
+    this.#stops.see(event)
     switch (event.kind) {
       case 'machine.on':
         this.#lost.delete(event.machine)
@@ -111,6 +115,11 @@ export class Quiescence {
     if (!this.well || !this.#none(this.#wanted) || !this.#none(this.#updates.pending)) return false
     for (const holders of this.#holders.values()) if (!this.#none(holders)) return false
     return this.#fleet.isQuiet(this.#lost)
+  }
+
+  /** Before this time it cannot be told from a quiet cluster that it has ignored an order. */
+  get judgeableAt(): number {
+    return this.#stops.lastDueAt
   }
 
   #expect(step: Step): void {

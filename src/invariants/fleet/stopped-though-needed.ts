@@ -1,5 +1,6 @@
 import { jobKey } from '../../fleet/registry/keys.ts'
 import type { EventOf, MachineId } from '../../history/event.ts'
+import type { Tuning } from '../../machine/tuning.ts'
 import { isCalm } from '../history/calm.ts'
 import { clock } from '../history/clock.ts'
 import { eventsOf } from '../history/kinds.ts'
@@ -41,16 +42,16 @@ export const stoppedThoughNeeded: Invariant = {
     }),
 }
 
+/** So long after the order a machine has begun. */
+export const stopWithinMs = ({ callTimeoutMs, fleet }: Tuning): number =>
+  4 * callTimeoutMs + (fleet?.agentIntervalMs ?? 0)
+
 function* ordersIn(view: View): Generator<Order> {
   const writes = eventsOf(view, 'store.put').filter(({ value }) => value === 'loaded')
   if (writes.length === 0) return
   const copies = Map.groupBy(copiesOf(view), ({ unit }) => jobKey(unit, 'target-state'))
-  const { callTimeoutMs, fleet } = view.tuning
   for (const written of writes) {
-    const [since, dueAt] = [
-      written.at - 2 * callTimeoutMs,
-      written.at + 4 * callTimeoutMs + (fleet?.agentIntervalMs ?? 0),
-    ]
+    const [since, dueAt] = [written.at - 2 * view.tuning.callTimeoutMs, written.at + stopWithinMs(view.tuning)]
     if (dueAt > view.endedAt || !isCalm(view, since, dueAt)) continue
     for (const copy of copies.get(written.key) ?? []) {
       const id = fleetIdOf(view, copy.machine)
