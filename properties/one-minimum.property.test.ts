@@ -1,5 +1,13 @@
 import { expect, test } from '@jest/globals'
+import goodBeforeItAnswers from '../platforms/seeded-bugs/good-before-it-answers.ts'
 import { seededBugs } from '../platforms/seeded-bugs/index.ts'
+import { Shrinker } from '../src/harness/shrinker.ts'
+import { runTrialNow } from '../src/harness/trial.ts'
+import { QUICK } from '../src/machine/tuning.ts'
+import { cluster } from '../src/schedule/arbitrary.ts'
+import { fleetTimes } from '../src/schedule/fleet-arbitrary.ts'
+import type { Step } from '../src/schedule/schedule.ts'
+import { simWorld } from '../src/worlds/sim/sim-world.ts'
 import { huntToTheEnd } from './hunts.ts'
 
 // The last needs four steps: no plain story shows it.
@@ -17,3 +25,34 @@ test.each(['cas-left-out', 'released-at-start', 'waits-ever-longer'])(
     expect(new Set(finds.map(({ minimal }) => JSON.stringify(minimal.schedule))).size).toBe(1)
   },
 )
+
+test('instances that are to be kept apart get plain names, and keep their Conflicts=', () => {
+  const file = '[Service]\nExecStart=/usr/bin/app --port 8080 --start-ms 1000\n\n[X-Fleet]\nConflicts=web@*.service\n'
+  const steps = [
+    ...[3, 4].map((instance) => ({
+      when: { at: 0 },
+      do: 'start-unit',
+      machine: 'm0',
+      unit: `web@${instance}.service`,
+      file,
+    })),
+    ...['m0', 'm1', 'm2'].map((machine) => ({ when: { at: 2_000 }, do: 'ask-reboot', machine })),
+  ] as Step[]
+  const machines = cluster({ both: 3 }).machines.map((machine) => ({ ...machine, fleet: { metadata: {} } }))
+  const setting = { topology: { machines }, tuning: fleetTimes(QUICK) }
+  const find = runTrialNow(
+    simWorld,
+    { seatrial: 'schedule', version: 1, seed: 0, ...setting, steps },
+    goodBeforeItAnswers,
+  )
+  const shrinker = new Shrinker(find, 'replicas-available', {
+    world: simWorld,
+    platform: goodBeforeItAnswers,
+    clock: () => 0,
+  })
+  const apart = expect.stringContaining('Conflicts=a@*.service')
+  expect(shrinker.shrink({ keepTopology: false }).schedule.steps.filter((step) => 'unit' in step)).toMatchObject([
+    { unit: 'a@1.service', file: apart },
+    { unit: 'a@2.service', file: apart },
+  ])
+})

@@ -1,6 +1,9 @@
 // What minimising asks of a hunt: whether a schedule still shows the bug of a find, and which one shows it first.
 
 import { spare } from '../actions/set-max.ts'
+import { readUnit } from '../fleet/read-unit.ts'
+import { UnitFileInvalid } from '../fleet/unit-file/parse.ts'
+import { conflictBetween } from '../fleet/x-fleet/conflicts.ts'
 import { causeOf } from '../invariants/fingerprint.ts'
 import { replicasAvailable } from '../invariants/fleet/replicas-available.ts'
 import { etcdQuorum } from '../invariants/locks/etcd-quorum.ts'
@@ -11,6 +14,7 @@ import type { InstantWorld } from '../worlds/world.ts'
 import { fixedDraws } from './draws.ts'
 import { Flood, mostEventsOf, recordAtMost } from './flood.ts'
 import { isBroken, judge, type OwnPromises, violatedBy } from './judge.ts'
+import { bringsUnit } from './minimise/fleet.ts'
 import { minimise, type Minimised, type MinimiseOptions } from './minimise/minimise.ts'
 import { runTrialNow, type Tried } from './trial.ts'
 
@@ -91,7 +95,7 @@ export class Shrinker {
     const { world, platform, onTrial } = this.#options
     const { schedule, recording: own } = this.#find
     // without Conflicts= in their files, instances may share a machine and go down together on any platform
-    if (this.#invariant === replicasAvailable.id && hasOtherFiles(candidate, schedule)) return false
+    if (this.#invariant === replicasAvailable.id && letsMoreShare(candidate, schedule)) return false
     onTrial?.(candidate)
     const recording = recordAtMost(Math.max(mostEventsOf(schedule), 2 * own.events.length), world, candidate, platform)
     const { events } = recording
@@ -135,8 +139,19 @@ function soundFor({ schedule, judgement }: Tried, { world, platform }: ShrinkerO
 const allowsTooMany = ({ steps, topology }: Schedule): boolean =>
   steps.some((step) => step.do === 'set-max' && step.max > spare(topology, step.group))
 
-/** Whether a unit file of the one is none of the other's. */
-function hasOtherFiles({ steps }: Schedule, { steps: before }: Schedule): boolean {
-  const files = new Set(before.map((step) => ('file' in step ? step.file : undefined)))
-  return steps.some((step) => 'file' in step && !files.has(step.file))
+/** Whether the one has a unit file that the other has not, and that lets instances of its template share a machine. */
+function letsMoreShare({ steps }: Schedule, { steps: before }: Schedule): boolean {
+  const files = new Set(before.filter(bringsUnit).map(({ file }) => file))
+  return steps.filter(bringsUnit).some(({ unit, file }) => !files.has(file) && mayShare(unit, file))
+}
+
+function mayShare(unit: string, file: string): boolean {
+  if (!unit.includes('@')) return false
+  const instance = (name: string) => readUnit(unit.replace(/@.*(?=\.)/, `@${name}`), file)
+  try {
+    return conflictBetween(instance('one'), instance('other')) === undefined
+  } catch (error) {
+    if (error instanceof UnitFileInvalid) return false // it runs nowhere
+    throw error
+  }
 }

@@ -1,8 +1,14 @@
 // The unit files that minimising puts in the place of others: the same with less in it, or one of a few that say a single thing.
 
+import { matchesGlob } from '../../fleet/x-fleet/glob.ts'
+
 export const PLAIN_FILE = '[Service]\nExecStart=/usr/bin/app\n'
 
-const inFleet = (line: string): string => `${PLAIN_FILE}\n[X-Fleet]\n${line}\n`
+/** The file with one more line for fleet. */
+export const saying = (file: string, line: string): string =>
+  /\[X-Fleet]\n[^[]*$/.test(file) ? `${file}${line}\n` : `${file}\n[X-Fleet]\n${line}\n`
+
+const inFleet = (line: string): string => saying(PLAIN_FILE, line)
 
 /** A program that fails, ends, will not stop or is slow to, and a unit for every machine. */
 export const ODD_FILES: readonly string[] = [
@@ -21,18 +27,37 @@ export const CHANGED_FILE = `${PLAIN_FILE}Nice=1\n`
 
 const COMMANDS = /^ExecStart=.*\n/gm
 
+/** With no empty lines but between sections, no empty last section, and no line that goes on in the next. */
+export function tidied(file: string): string {
+  const lines = file
+    .replaceAll(/\s*\\\n\s*/g, ' ')
+    .replaceAll(/\s*\n/g, '\n')
+    .trim()
+  return `${lines.replace(/\n\[[\w-]+]$/, '').replaceAll('\n[', '\n\n[')}\n`
+}
+
+/** With each of these units in the place of a pattern that it matches. */
+export const withoutGlobs = (file: string, units: readonly string[]): readonly string[] =>
+  [...file.matchAll(/(?<=^Conflicts=.*)[^\s=]*[*?[]\S*/gm)].flatMap(([glob]) =>
+    units.filter((unit) => matchesGlob(glob, unit)).map((unit) => file.replace(glob, unit)),
+  )
+
+/** How long a program takes for something. */
+const TIMES = /(?<=--[a-z]+-ms )\d+/g
+const SHORT_MS = [1_000, 2_000]
+
 /**
- * With a program that is told nothing, or one thing less; with its last command alone; with no empty lines but between sections; with
+ * With a program that is told nothing, or one thing less, or takes less time; with its last command alone; tidied; with
  * the usual words for yes, for its own name and for another unit; with one unit less in a list.
  */
 export function plainerFiles(file: string, unit: string): readonly string[] {
   const last = file.match(COMMANDS)?.at(-1) ?? ''
-  const tidy = `${file.replaceAll(/\s*\n/g, '\n').trim().replaceAll('\n[', '\n\n[')}\n`
   return [
     file.replace(/^(ExecStart=\S+) .*$/m, '$1'),
     ...[...last.matchAll(/ --[\w-]+(?: [^\s-]\S*)?/g)].map(([option]) => file.replace(option, '')),
     file.replaceAll(COMMANDS, '').replace('[Service]\n', (section) => section + last),
-    tidy,
+    ...SHORT_MS.map((most) => file.replaceAll(TIMES, (ms) => String(Math.min(most, Number(ms))))),
+    tidied(file),
     file.replaceAll('%p', unit.replace(/[@.].*/, '')),
     file.replace(/^Global *=.*$/m, 'Global=true'),
     file.replace(/^(?:OnFailure|Requisite)=/m, 'Requires='),

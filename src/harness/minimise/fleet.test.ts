@@ -1,10 +1,14 @@
 import { isDeepStrictEqual } from 'node:util'
 import { describe, expect, test } from '@jest/globals'
 import fc from 'fast-check'
+import { readUnit } from '../../fleet/read-unit.ts'
+import { conflictBetween } from '../../fleet/x-fleet/conflicts.ts'
 import { hasFleet } from '../../machine/topology.ts'
 import { cluster, scheduleArbitrary } from '../../schedule/arbitrary.ts'
 import type { Schedule, Step } from '../../schedule/schedule.ts'
 import { PLAIN, service } from '../../invariants/fleet/fleet-story-fixture.ts'
+import { PLAIN_FILE } from './files.ts'
+import { bringsUnit } from './fleet.ts'
 import { minimise } from './minimise.ts'
 import { simplerSteps } from '../../schedule/kinds.ts'
 
@@ -122,6 +126,49 @@ describe('minimise, of units', () => {
     const small = minimise({ ...some!, steps, expect: expected }, fails, { keepTopology: false }).schedule
     expect(small.steps).toMatchObject([{ unit: 'a@1.service' }, { unit: 'a@2.service' }])
     expect(small.expect?.notRunning).toEqual(['a@1.service', 'a@2.service'])
+  })
+})
+
+describe('minimise, of units that conflict', () => {
+  const [some] = fc.sample(drawn, { seed: 3, numRuns: 1 })
+  const topology = { machines: cluster({ both: 1 }).machines.map((each) => ({ ...each, fleet: { metadata: {} } })) }
+  const start = (unit: string, file: string): Step => ({ when: { at: 0 }, do: 'start-unit', machine: 'm0', unit, file })
+  const against = (glob: string, file = PLAIN_FILE): string => `${file}\n[X-Fleet]\nConflicts=${glob}\n`
+  const program = (options: string): string => `${PLAIN_FILE.trim()} ${options}\n`
+  const units = ({ steps }: Schedule) => steps.filter(bringsUnit).map(({ unit, file }) => readUnit(unit, file))
+  const ended = (steps: readonly Step[], fails: (each: Schedule) => boolean) =>
+    minimise({ ...some!, topology, steps }, fails, { keepTopology: false }).schedule.steps
+
+  test('ends in the same two, whichever of them says so, in which words, and whichever is first', () => {
+    const served = program('--port 80')
+    const fails = (each: Schedule): boolean =>
+      JSON.stringify(each.steps).includes('--port 80') &&
+      units(each).some((one, _, all) => all.some((other) => conflictBetween(one, other) !== undefined))
+    const ends = [
+      [start('cat.service', served), start('dog.service', against('*t.service'))],
+      [start('b.service', against('a.service', served)), start('a.service', PLAIN_FILE)],
+      [start('a.service', PLAIN_FILE), start('b.service', against('a.service', served))],
+    ].map((steps) => ended(steps, fails))
+    expect(ends[0]).toMatchObject([{ unit: 'a.service' }, { unit: 'b.service' }])
+    expect(ends).toEqual([ends[0], ends[0], ends[0]])
+  })
+
+  test('another file does what took a step', () => {
+    const [slow, stop] = [program('--port 80'), { when: { at: 0 }, do: 'stop-unit', machine: 'm0', unit: 'a.service' }]
+    const fails = (each: Schedule): boolean => {
+      const text = JSON.stringify(each.steps)
+      const replaces = text.includes('Replaces=') && each.steps.length === 2
+      return text.includes('--port 80') && units(each).length === 2 && (replaces || count(each, 'stop-unit') === 1)
+    }
+    expect(ended([start('a.service', slow), start('b.service', PLAIN_FILE), stop as Step], fails)).toHaveLength(2)
+  })
+
+  test('a program takes no longer than it must, in one line', () => {
+    const fails = (each: Schedule): boolean =>
+      each.steps.some((step) => bringsUnit(step) && /app (?:\\\n +)?--after-ms [2-9]000/.test(step.file))
+    expect(ended([start('a.service', program('\\\n  --after-ms 7000'))], fails)).toMatchObject([
+      { file: program('--after-ms 2000') },
+    ])
   })
 })
 

@@ -5,9 +5,10 @@ import { hasFleet, type MachineSpec } from '../../machine/topology.ts'
 import { notApplicable } from '../../schedule/kinds.ts'
 import type { Schedule, Step } from '../../schedule/schedule.ts'
 import { onPlainClusters } from './cluster.ts'
-import { CHANGED_FILE, ODD_FILES, PLAIN_FILE, plainerFiles, tiesTo } from './files.ts'
+import { CHANGED_FILE, ODD_FILES, PLAIN_FILE, plainerFiles, saying, tidied, tiesTo, withoutGlobs } from './files.ts'
 import type { Search } from './search.ts'
 import { eachStep } from './steps.ts'
+import { withPlainNames } from './unit-names.ts'
 
 /** No machine runs units, or else all that do say the same of themselves. */
 export function plainFleet(search: Search): void {
@@ -51,52 +52,45 @@ export function unitsFirst(search: Search): void {
   )
 }
 
-/** The 2 of `a@2.service`. */
-const INSTANCE = /(?<=@)\w+(?=\.)/g
-
-/** What matches in the names of units, in the order in which the steps name them. */
-const namesIn = ({ steps }: Schedule, part: RegExp): readonly string[] => [
-  ...new Set(steps.flatMap((step) => ('unit' in step ? (step.unit.match(part) ?? []) : []))),
-]
-
-/** Units are called a, b, … and instances 1, 2, … in the order in which the steps name them, and their files say no more than they must. */
+/** Units have plain names, and their files say no more than they must. */
 export function plainUnits(search: Search): void {
-  const { best } = search
-  const names = namesIn(best, /^[\w-]+(?=[@.])/g)
-  if (names.length === 0 || best.apps !== undefined) return
-  const letters = new Map(names.map((name, index) => [name, String.fromCodePoint('a'.codePointAt(0)! + (index % 26))]))
-  const known = new RegExp(`(?<![\\w-])(?:${names.join('|')})(?=[@.])`, 'g')
-  const called = (text: string): string => text.replace(known, (name) => letters.get(name) ?? name)
-  const single = (text: string): string => called(text).replaceAll(/@[\w*]*(?=\.service)/g, '')
-  const instances = namesIn(best, INSTANCE)
-  const numbered = (text: string): string =>
-    called(text).replaceAll(INSTANCE, (name) => String(instances.indexOf(name) + 1 || name))
-  ;[single, numbered, called].some((by) => search.try(renaming(best, by)))
-  eachStep(search, (step) =>
-    bringsUnit(step) ? [PLAIN_FILE, ...plainerFiles(step.file, step.unit)].map((file) => ({ ...step, file })) : [],
-  )
+  if (search.best.apps !== undefined) return
+  withPlainNames(search.best).some((candidate) => search.try(candidate))
+  eachStep(search, (step) => {
+    if (!bringsUnit(step)) return []
+    const files = [PLAIN_FILE, ...plainerFiles(step.file, step.unit), ...withoutGlobs(step.file, unitsIn(search.best))]
+    return files.map((file) => ({ ...step, file }))
+  })
 }
 
 /** A file that says one thing does what another did: of two programs that are slow to stop either will do. */
 export function otherFiles(search: Search): void {
-  eachStep(search, (step) => {
-    if (!bringsUnit(step)) return []
-    const others = [...new Set([...unitsIn(search.best), 'b.service'])].filter((unit) => unit !== step.unit)
-    return [CHANGED_FILE, ...ODD_FILES, ...others.flatMap(tiesTo)].map((file) => ({ ...step, file }))
-  })
+  eachStep(search, (step) => withOtherFiles(step, search.best))
 }
 
-/** The schedule with other names for its units, in their files too. */
-function renaming(schedule: Schedule, called: (text: string) => string): Schedule {
-  const steps = schedule.steps.map((step): Step => {
-    if (!('unit' in step)) return step
-    const unit = called(step.unit)
-    return 'file' in step && step.file !== undefined ? { ...step, unit, file: called(step.file) } : { ...step, unit }
-  })
-  const { expect } = schedule
-  return expect?.notRunning
-    ? { ...schedule, steps, expect: { ...expect, notRunning: expect.notRunning.map(called) } }
-    : { ...schedule, steps }
+/** The step with each of the files that say one thing. */
+export function withOtherFiles(step: Step, schedule: Schedule): readonly Step[] {
+  if (!bringsUnit(step)) return []
+  const others = [...new Set([...unitsIn(schedule), 'b.service'])].filter((unit) => unit !== step.unit)
+  return [CHANGED_FILE, ...ODD_FILES, ...others.flatMap(tiesTo)].map((file) => ({ ...step, file }))
+}
+
+/** Of two units that conflict the other one says so, or two are brought at once, the other one first. */
+export function otherWayRound(search: Search): void {
+  const { best } = search
+  const { steps } = best
+  const others = steps.flatMap((one, index) =>
+    steps.flatMap((other, at): readonly (readonly Step[])[] => {
+      if (!bringsUnit(one) || !bringsUnit(other) || one.unit === other.unit) return []
+      const swapped = steps.with(index, { ...other, when: one.when }).with(at, one)
+      const line = `Conflicts=${other.unit}\n`
+      if (!one.file.includes(line)) return [swapped]
+      const silent = { ...one, file: tidied(one.file.replace(line, '')) }
+      const objecting = { ...other, file: saying(other.file, `Conflicts=${one.unit}`) }
+      return [swapped, steps.with(index, silent).with(at, objecting)]
+    }),
+  )
+  others.some((each) => withPlainNames({ ...best, steps: each }).some((candidate) => search.try(candidate)))
 }
 
 const unitsIn = ({ steps }: Schedule): readonly string[] =>

@@ -10,9 +10,17 @@
 import type { Event } from '../../history/event.ts'
 import { type Schedule, scheduleSchema } from '../../schedule/schedule.ts'
 import { dropMachines, otherPlaces, plainCluster, plainMachines, plainTuning } from './cluster.ts'
-import { expectingAs, otherFiles, plainFleet, plainUnits, unitsFirst, withoutZones } from './fleet.ts'
+import { expectingAs, otherFiles, otherWayRound, plainFleet, plainUnits, unitsFirst, withoutZones } from './fleet.ts'
 import { dropCauses, dropSkipped } from './history.ts'
-import { askedLater, oneOrder, oneOutage, otherKindsThen, otherReleases, otherSeeds } from './neighbours.ts'
+import {
+  askedLater,
+  fewerWithOtherFiles,
+  oneOrder,
+  oneOutage,
+  otherKindsThen,
+  otherReleases,
+  otherSeeds,
+} from './neighbours.ts'
 import { isSimpler } from './order.ts'
 import { Search } from './search.ts'
 import {
@@ -87,7 +95,7 @@ export function minimise(
   const common = keepFiles ? undefined : fromCommonBeginning(own, firstFind, stages)
   if (common && isNoWorse(common, own)) return endOf(common)
   ownStories(own, keepFiles)
-  exhaust(own, [...stages, ...SHORTENING, ...MEETING])
+  exhaust(own, [...stages, ...shortening(keepFiles), ...MEETING])
   return endOf(own)
 }
 
@@ -106,7 +114,7 @@ function fromCommonBeginning(
   }
   exhaust(search, stages)
   if (!search.spent) smallerStories(search)
-  exhaust(search, [...stages, ...SHORTENING])
+  exhaust(search, [...stages, ...shortening(false)])
   return search
 }
 
@@ -151,7 +159,15 @@ function stagesFor(keepTopology: boolean, keepFiles: boolean): readonly Stage[] 
       plainKinds,
       plainPlaces,
     ],
-    [askedLater, dropCauses, oneOrder, otherOrders, dropPairs, ...ofCluster(otherPlaces), ...ofFiles(otherFiles)],
+    [
+      askedLater,
+      dropCauses,
+      oneOrder,
+      otherOrders,
+      dropPairs,
+      ...ofCluster(otherPlaces),
+      ...ofFiles(otherFiles, otherWayRound),
+    ],
   ]
 }
 
@@ -161,9 +177,10 @@ const whereFew =
     search.best.steps.length <= most && pass(search)
 
 /** Changes of two things at once. They cost many runs, so each is a stage. */
-const SHORTENING: readonly Stage[] = [
+const shortening = (keepFiles: boolean): readonly Stage[] => [
   ...[otherReleases, oneOutage, otherKindsThen, otherSeeds].map((pass) => [whereFew(pass, 2 * FEW_STEPS)]),
   [oneFault],
+  keepFiles ? [] : [whereFew(fewerWithOtherFiles)],
   [whereFew(fewerAtOtherInstants)],
 ]
 

@@ -5,7 +5,7 @@
 import { isFault, notApplicable } from '../../schedule/kinds.ts'
 import type { Operation, Schedule, Step } from '../../schedule/schedule.ts'
 import { onPlainClusters } from './cluster.ts'
-import { bringsUnit } from './fleet.ts'
+import { bringsUnit, withOtherFiles } from './fleet.ts'
 import { PLAIN_SEEDS, type Search } from './search.ts'
 import { anyOperation, failing, MOST_MACHINES, mostRuns } from './stories.ts'
 
@@ -30,6 +30,18 @@ export function otherKindsThen(search: Search): void {
       const steps = best.steps.with(index, { when, ...operation })
       return [steps, ...steps.flatMap((step, at) => (at !== index && isFault(step) ? [steps.toSpliced(at, 1)] : []))]
     }),
+  )
+  trySimplest(
+    search,
+    others.map((steps) => ({ ...best, steps })),
+  )
+}
+
+/** A unit with another file may do alone what took one more step. */
+export function fewerWithOtherFiles(search: Search): void {
+  const { best } = search
+  const others = best.steps.flatMap((step, index) =>
+    withOtherFiles(step, best).flatMap((other) => orOneLess(best.steps.with(index, other)).slice(1)),
   )
   trySimplest(
     search,

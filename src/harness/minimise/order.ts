@@ -5,6 +5,7 @@ import { parseGoDuration } from '../../locksmith/go-duration.ts'
 import type { MachineSpec } from '../../machine/topology.ts'
 import { kinds, namedBy, placeOf } from '../../schedule/kinds.ts'
 import { type Schedule, type Step, TRIGGER_EVENTS, type When } from '../../schedule/schedule.ts'
+import { misnamedIn } from './unit-names.ts'
 
 /** Seeds up to this one are as good as each other, until all else is the same. */
 export const MOST_PLAIN_SEED = 2
@@ -19,6 +20,9 @@ export const STARTS: readonly string[] = [
 
 /** A step of a rare kind is less simple than any of the others. */
 const RARE = Object.keys(kinds).length
+
+/** Another word for yes, or a pattern that is not just for all instances. */
+const ROUNDABOUT = /^Global=(?!true$)|^Conflicts=.*(?<!@)[*?[]/m
 
 /** From what matters most to a reader to what matters least. Less is simpler. */
 const MEASURES: readonly ((schedule: Schedule) => number)[] = [
@@ -35,7 +39,8 @@ const MEASURES: readonly ((schedule: Schedule) => number)[] = [
   ({ topology }) => sum(topology.machines, oddities),
   ({ steps }) => sum(steps, ({ do: kind }) => placeOf(kind) + (kinds[kind].rare ? RARE : 0)),
   ({ steps }) => sum(steps, ({ when }) => awkwardness(when)),
-  ({ steps }) => sum(steps, (step) => ('file' in step && /^Global=(?!true$)/m.test(step.file ?? '') ? 1 : 0)),
+  ({ steps }) => sum(steps, (step) => ('file' in step && ROUNDABOUT.test(step.file ?? '') ? 1 : 0)),
+  misnamedIn,
   ({ steps }) => sum(steps, (step) => JSON.stringify({ ...step, when: 0, forMs: 0 }).replaceAll(NUMBER, ':0').length),
   ({ steps }) => sum(numbersIn(steps), unroundness),
   ({ steps }) => sum(steps, ({ when }) => ('on' in when ? TRIGGER_EVENTS.indexOf(when.on) : 0)),
