@@ -8,6 +8,7 @@ import checksOnce from './checks-once.ts'
 import bootOfFirstOffer from './boot-of-first-offer.ts'
 import begunForgotten from './begun-forgotten.ts'
 import answersUnstored from './answers-unstored.ts'
+import onlyWriter from './only-writer.ts'
 import failuresUncounted from './failures-uncounted.ts'
 import finishedAtFirst from './finished-at-first.ts'
 import grantBlocks from './grant-blocks.ts'
@@ -265,6 +266,13 @@ export const seededUpdates: readonly SeededBug[] = [
     caughtBy: 'broken-off-resumed',
     seenIn: 'FactbirdHQ/rustot #5: restarted in the middle of an update, which its server takes to be in progress',
     atMostSteps: 5,
+  }),
+  ofUpdates({
+    platform: onlyWriter,
+    caughtBy: 'granted-once',
+    seenIn: 'nebraska counts and grants in two steps, as if nobody else wrote meanwhile (backend/pkg/api/updates.go)',
+    withinRuns: 5_000,
+    atMostSteps: 3,
   }),
   ofUpdates({
     platform: answersUnstored,

@@ -1,5 +1,5 @@
 // The FleetLock server fails its machines, all of them, for a while: it is killed and starts anew, it stands still, it has no
-// store, its answers are late, or it does not hear what became of its writes.
+// store, its answers are late, it does not hear what became of its writes, or they arrive when it has given them up.
 
 import fc from 'fast-check'
 import { z } from 'zod'
@@ -11,20 +11,21 @@ import { noFleetLock, noMembers } from '../steps/missing.ts'
 import { impairFleetLock, LOCK_SERVER_FAULTS, type LockServerFault, mend, timeFleetLock } from '../worlds/world.ts'
 import { duration } from './duration.ts'
 import type { Applied, Fault, Observation } from './fault.ts'
+import { withLateWrites } from './late-writes.ts'
 import { untilSeen } from './observation.ts'
 import { cutFromMembers } from './severed.ts'
 
 /** What takes the server's links to the store away, and which way. */
 const SEVERED = { 'cut-off': 'both', unanswered: 'answers' } as const
 
-const HOWS = [...LOCK_SERVER_FAULTS, 'cut-off', 'unanswered'] as const
+const HOWS = [...LOCK_SERVER_FAULTS, 'cut-off', 'unanswered', 'late-writes'] as const
 type How = (typeof HOWS)[number]
 
 const isSevering = (how: How): how is keyof typeof SEVERED => how in SEVERED
 
 export interface ImpairFleetLock {
   readonly do: 'impair-fleetlock'
-  /** `cut-off`: from every member of the store; `unanswered`: what it asks for is done there, and it does not hear of it. */
+  /** `cut-off`: from every member of the store; `unanswered`: what it asks for is done there, and it does not hear of it; `late-writes`: only after it has given up. */
   readonly how: How
   /** Milliseconds. */
   readonly forMs: number
@@ -38,7 +39,7 @@ export const impairFleetLockFault: Fault<ImpairFleetLock> = {
       how: z
         .enum(HOWS)
         .describe(
-          'The server is killed and starts anew at the end, stands still, answers late, is cut off from the store, or the answers of the store are lost',
+          'The server is killed and starts anew at the end, stands still, answers late, is cut off from the store, or the answers of the store are lost. In the simulation only: its writes reach the store after it has given them up',
         ),
       forMs: forMsField,
     })
@@ -52,12 +53,14 @@ export const impairFleetLockFault: Fault<ImpairFleetLock> = {
         })
       : undefined,
   words: ({ how }) => WORDS[how],
-  notApplicable: ({ how }, topology) => noFleetLock(topology) ?? (isSevering(how) ? noMembers(topology) : undefined),
+  notApplicable: ({ how }, topology) =>
+    noFleetLock(topology) ?? (isSevering(how) || how === 'late-writes' ? noMembers(topology) : undefined),
   simpler: (step) => HOWS.map((how) => ({ ...step, how })),
   targets: () => ['the FleetLock server'],
   *apply({ how }, { topology, tuning }) {
+    const server = { host: FLEETLOCK_HOST, name: 'the FleetLock server' } as const
+    if (how === 'late-writes') return yield* withLateWrites(server.host, server.name, tuning)
     if (!isSevering(how)) return yield* impaired(how, tuning)
-    const server = { host: FLEETLOCK_HOST, name: 'the FleetLock server' }
     return yield* cutFromMembers(server, membersOf(topology), SEVERED[how], tuning)
   },
 }
@@ -99,4 +102,5 @@ const WORDS: Readonly<Record<ImpairFleetLock['how'], string>> = {
   slow: 'slow the FleetLock server down',
   'cut-off': 'cut the FleetLock server from the store',
   unanswered: "lose the store's answers to the FleetLock server",
+  'late-writes': "hold up the FleetLock server's writes beyond their time-out",
 }

@@ -1,5 +1,5 @@
 // The update server fails its machines, all of them, for a while: it is down, or slow, or what it serves ends early or is
-// altered on the way; it stands still, has no store, or does not hear what became of its writes.
+// altered on the way; it stands still, has no store, does not hear what became of its writes, or has given them up when they arrive.
 
 import fc from 'fast-check'
 import { z } from 'zod'
@@ -22,15 +22,17 @@ import {
 } from '../worlds/world.ts'
 import { updateDuration } from './duration.ts'
 import type { Applied, Fault, Observation } from './fault.ts'
+import { withLateWrites } from './late-writes.ts'
 import { untilSeen } from './observation.ts'
 import { severed } from './severed.ts'
 
-const HOWS = [...IMPAIRMENTS, ...HOST_IMPAIRMENTS] as const
+const HOWS = [...IMPAIRMENTS, ...HOST_IMPAIRMENTS, 'late-writes'] as const
 type How = (typeof HOWS)[number]
 
 /** What takes the server's links to the store away. */
 type Severing = Exclude<HostImpairment, 'hung'>
 const isSevering = (how: How): how is Severing => how === 'cut-off' || how === 'unanswered'
+const needsStore = (how: How): boolean => isSevering(how) || how === 'late-writes'
 
 export interface ImpairUpdates {
   readonly do: 'impair-updates'
@@ -47,7 +49,7 @@ export const impairUpdatesFault: Fault<ImpairUpdates> = {
       how: z
         .enum(HOWS)
         .describe(
-          'The server is down or slow, or what it serves is truncated or corrupted. In the simulation only: it stands still, is cut off from the store, or the answers of the store are lost',
+          'The server is down or slow, or what it serves is truncated or corrupted. In the simulation only: it stands still, is cut off from the store, the answers of the store are lost, or its writes reach the store after it has given them up',
         ),
       forMs: forMsField,
     })
@@ -61,10 +63,11 @@ export const impairUpdatesFault: Fault<ImpairUpdates> = {
         })
       : undefined,
   words: ({ how }) => WORDS[how],
-  notApplicable: ({ how }, topology) => noUpdateServer(topology) ?? (isSevering(how) ? noMembers(topology) : undefined),
+  notApplicable: ({ how }, topology) => noUpdateServer(topology) ?? (needsStore(how) ? noMembers(topology) : undefined),
   simpler: (step) => HOWS.map((how) => ({ ...step, how })),
   targets: () => ['the update server'],
   *apply({ how }, { topology, tuning }) {
+    if (how === 'late-writes') return yield* withLateWrites(UPDATES_HOST, 'the update server', tuning)
     if (isSevering(how)) return yield* withoutStore(how, topology, tuning)
     const id = yield* how === 'hung' ? impairUpdatesHost(how) : impairUpdates(how)
     if (typeof id === 'string') return id
@@ -81,7 +84,7 @@ export const impairUpdatesFault: Fault<ImpairUpdates> = {
   },
 }
 
-const howsIn = (topology: Topology): readonly How[] => HOWS.filter((how) => !isSevering(how) || !noMembers(topology))
+const howsIn = (topology: Topology): readonly How[] => HOWS.filter((how) => !needsStore(how) || !noMembers(topology))
 
 function* withoutStore(how: Severing, topology: Topology, tuning: Tuning): Program<Applied | string> {
   const id = yield* impairUpdatesHost(how)
@@ -131,4 +134,5 @@ const WORDS: Readonly<Record<How, string>> = {
   hung: 'hang the update server',
   'cut-off': 'cut the update server from the store',
   unanswered: "lose the store's answers to the update server",
+  'late-writes': "hold up the update server's writes beyond their time-out",
 }

@@ -62,8 +62,8 @@ test('the update server is hit as a machine asks it or reports to it, and loses 
         .filter(({ when }) => 'on' in when && (when.on === 'rollout.granted') === isDownloading)
         .map((step) => 'how' in step && step.how),
     )
-  expect(howsAt(false)).toEqual(new Set(['down', 'hung', 'unanswered']))
-  expect(howsAt(true)).toEqual(new Set(['down', 'hung', 'unanswered', 'truncated', 'corrupted']))
+  expect(howsAt(false)).toEqual(new Set(['down', 'hung', 'unanswered', 'late-writes']))
+  expect(howsAt(true)).toEqual(new Set(['down', 'hung', 'unanswered', 'late-writes', 'truncated', 'corrupted']))
   const workers = ofAll.topology.machines.filter(({ roles }) => !roles.includes('etcd'))
   expect(
     hit({ ...ofAll, topology: { machines: workers } }).some((step) => 'how' in step && step.how === 'unanswered'),

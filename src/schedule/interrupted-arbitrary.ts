@@ -54,14 +54,18 @@ export function interrupted(
 
 /**
  * The update server fails just as a machine asks it or reports to it: it is killed or stands still in the middle of that, does not
- * hear whether its write was done, or what it sends is altered. Every second time the machine's engine has trouble
+ * hear whether its write was done, has given it up when it arrives, or what it sends is altered. Every second time the machine's engine has trouble
  * of its own before the server is back, with what it has to report. Undefined: there is none.
  */
 export function serverInterrupted(setting: Setting): fc.Arbitrary<readonly Step[]> | undefined {
   const { topology, tuning } = setting
   const machines = updatersOf(topology)
   if (machines.length === 0) return undefined
-  const always = ['down', 'hung', ...(membersOf(topology).length > 0 ? (['unanswered'] as const) : [])] as const
+  const always = [
+    'down',
+    'hung',
+    ...(membersOf(topology).length > 0 ? (['unanswered', 'late-writes'] as const) : []),
+  ] as const
   const whileDownloading = [...always, 'truncated', 'corrupted'] as const
   const ways = SERVER_TRIGGERS.flatMap((on) =>
     (on === 'rollout.granted' ? whileDownloading : always).map((how) => ({ on, how })),

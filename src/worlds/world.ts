@@ -6,6 +6,7 @@ import type { Event, MachineId } from '../history/event.ts'
 import type { LostAnswers } from '../machine/lost-answers.ts'
 import type { Platform } from '../machine/platform.ts'
 import type { Setting } from '../machine/setting.ts'
+import type { FLEETLOCK_HOST, UPDATES_HOST } from '../machine/topology.ts'
 import type { Host } from '../runtime/host.ts'
 import { Call, type Program } from '../runtime/operation.ts'
 
@@ -59,6 +60,15 @@ export type HostImpairment = (typeof HOST_IMPAIRMENTS)[number]
 export const LOCK_SERVER_FAULTS = ['down', 'hung', 'slow'] as const
 export type LockServerFault = (typeof LOCK_SERVER_FAULTS)[number]
 
+/** The servers that stand beside the machines. */
+export type ServerHost = typeof UPDATES_HOST | typeof FLEETLOCK_HOST
+
+/** Whether a server's next write would be held up, and how many still are. */
+export interface WritesProbe {
+  readonly areHeld: boolean
+  readonly onTheirWay: number
+}
+
 /** What a client saw of the update server: whether it answers, how long that took, and whether a known payload came whole. */
 export interface UpdatesProbe {
   readonly answers: boolean
@@ -106,6 +116,7 @@ export type WorldRequest =
   | { readonly kind: 'probe-updates' }
   | { readonly kind: 'impair-fleetlock'; readonly how: LockServerFault }
   | { readonly kind: 'time-fleetlock'; readonly withinMs: number }
+  | { readonly kind: 'hold-writes' | 'probe-writes'; readonly host: ServerHost }
   | { readonly kind: 'fill-disk'; readonly machine: MachineId }
   | { readonly kind: 'free-disk'; readonly machine: MachineId }
   | { readonly kind: 'probe-disk'; readonly machine: MachineId }
@@ -211,6 +222,9 @@ export const impairFleetLock = (how: LockServerFault): WorldCall<CutId> => call(
 /** How long the FleetLock server takes to answer anything at all, in milliseconds; undefined: longer than `withinMs`. */
 export const timeFleetLock = (withinMs: number): WorldCall<number | undefined> =>
   call({ kind: 'time-fleetlock', withinMs })
+/** A server's writes reach the store after it has given them up, until that is mended. Other worlds than the simulation say why not. */
+export const holdWrites = (host: ServerHost): WorldCall<CutId | string> => call({ kind: 'hold-writes', host })
+export const probeWrites = (host: ServerHost): WorldCall<WritesProbe> => call({ kind: 'probe-writes', host })
 /** Leaves no room on the machine's disk, until `freeDisk`. What is there stays. */
 export const fillDisk = (machine: MachineId): WorldCall<void> => call({ kind: 'fill-disk', machine })
 export const freeDisk = (machine: MachineId): WorldCall<void> => call({ kind: 'free-disk', machine })

@@ -6,6 +6,7 @@ import type { Reply } from '../../runtime/host.ts'
 import type { Outcome } from '../../runtime/operation.ts'
 import type { Json } from '../../runtime/wire.ts'
 import type { LockServerFault } from '../world.ts'
+import type { LateWrites } from './late-writes.ts'
 import type { Node } from './network.ts'
 import { SideServer } from './side-server.ts'
 import type { SimContext } from './sim-context.ts'
@@ -27,6 +28,10 @@ export class LockServer {
       name: FLEETLOCK_HOST,
       program: () => fleetLockService(platform.answerFleetLock, fleetLockConfig(topology, tuning)),
     })
+  }
+
+  get writes(): LateWrites {
+    return this.#server.writes
   }
 
   /** Impairs it until what this returns is called. */

@@ -8,6 +8,7 @@ import { RandomStream } from '../../runtime/random.ts'
 import { WIRE_PORT } from '../../runtime/wire.ts'
 import { STORE_PORT } from '../../store/contract.ts'
 import { Endpoints } from '../../store/endpoints.ts'
+import type { LateWrites } from './late-writes.ts'
 import type { Node } from './network.ts'
 import type { SimContext } from './sim-context.ts'
 
@@ -15,7 +16,13 @@ import type { SimContext } from './sim-context.ts'
  * Connects the host.
  * @param start how often the server has started, from 1: each has a source of its own in the history, as each boot of a machine has
  */
-export function sideHost(context: SimContext, name: string, start: number, wrap = (wire: Port): Port => wire): Host {
+export function sideHost(
+  context: SimContext,
+  name: string,
+  start: number,
+  writes: LateWrites,
+  wrap = (wire: Port): Port => wire,
+): Host {
   const { cluster, recorder, seed, topology, tuning, wire } = context
   const source = recorder.source(`${name}.${start}`)
   const node: Node = `os:${name}`
@@ -24,7 +31,7 @@ export function sideHost(context: SimContext, name: string, start: number, wrap 
     name,
     random: new RandomStream(seed, start === 1 ? node : `${node}.${start}`),
     ports: {
-      [STORE_PORT]: cluster.client(node, new Endpoints(membersOf(topology)), tuning.callTimeoutMs),
+      [STORE_PORT]: writes.before(cluster.client(node, new Endpoints(membersOf(topology)), tuning.callTimeoutMs)),
       [WIRE_PORT]: wrap(wire.port(node)),
     },
     record: (fact) => source.record(fact as Fact), // programs record facts only: see history/event.ts

@@ -4,6 +4,7 @@
 import type { Host, Port } from '../../runtime/host.ts'
 import type { Program } from '../../runtime/operation.ts'
 import type { Task } from '../../runtime/task.ts'
+import { LateWrites } from './late-writes.ts'
 import type { Node } from './network.ts'
 import { sideHost } from './side-host.ts'
 import type { SimContext } from './sim-context.ts'
@@ -19,6 +20,7 @@ export interface SideServerOptions {
 
 export class SideServer {
   readonly node: Node
+  readonly writes: LateWrites
   readonly #context: SimContext
   readonly #options: SideServerOptions
   #starts = 0
@@ -26,6 +28,7 @@ export class SideServer {
 
   constructor(context: SimContext, options: SideServerOptions) {
     this.node = `os:${options.name}`
+    this.writes = new LateWrites(context, options.name)
     this.#context = context
     this.#options = options
     this.#running = this.#start()
@@ -53,7 +56,7 @@ export class SideServer {
 
   #start(): { readonly host: Host; readonly task: Task<void> } {
     const { name, program, wrap } = this.#options
-    const host = sideHost(this.#context, name, ++this.#starts, wrap)
+    const host = sideHost(this.#context, name, ++this.#starts, this.writes, wrap)
     return { host, task: this.#context.kernel.start(name, host, program()) }
   }
 }

@@ -6,6 +6,7 @@ import { updateServerConfig, updatesService } from '../../machine/updates.ts'
 import type { Port } from '../../runtime/host.ts'
 import type { WireRequest } from '../../runtime/wire.ts'
 import type { Behaviour, DeclaredRelease, HostImpairment, Impairment, UpdatesProbe } from '../world.ts'
+import type { LateWrites } from './late-writes.ts'
 import type { Node } from './network.ts'
 import { SideServer } from './side-server.ts'
 import type { SimContext } from './sim-context.ts'
@@ -24,6 +25,10 @@ export class UpdateServer {
       program: () => updatesService(platform.openUpdates(updateServerConfig(startsAt))),
       wrap: (wire) => this.#slowed(wire),
     })
+  }
+
+  get writes(): LateWrites {
+    return this.#server.writes
   }
 
   build(version: string, behaviour: Behaviour): DeclaredRelease {

@@ -1,8 +1,10 @@
 // What the conductor asks of the simulation: see worlds/world.ts.
 
+import { FLEETLOCK_HOST } from '../../machine/topology.ts'
 import type { Port, Reply } from '../../runtime/host.ts'
 import { awaitEvent } from '../await-event.ts'
-import type { CutId, DeclaredRelease, Probe, Slowness, WorldRequest } from '../world.ts'
+import type { CutId, DeclaredRelease, Probe, ServerHost, Slowness, WorldRequest, WritesProbe } from '../world.ts'
+import type { LateWrites } from './late-writes.ts'
 import type { LockServer } from './lock-server.ts'
 import type { Node } from './network.ts'
 import type { SimProcesses } from './processes.ts'
@@ -71,7 +73,7 @@ class WorldPort {
     })
   }
 
-  do(request: Instant): CutId | Probe | DeclaredRelease | 'full' | 'has-room' | void {
+  do(request: Instant): CutId | Probe | WritesProbe | DeclaredRelease | 'full' | 'has-room' | void {
     switch (request.kind) {
       case 'mend':
         this.#cuts.get(request.cut)?.()
@@ -131,6 +133,10 @@ class WorldPort {
         return this.#fault([this.#updateServer.impairHost(request.how)])
       case 'impair-fleetlock':
         return this.#fault([this.lockServer.impair(request.how)])
+      case 'hold-writes':
+        return this.#fault([this.#writesOf(request.host).begin()])
+      case 'probe-writes':
+        return this.#writesOf(request.host).probe()
       case 'fill-disk':
         this.#machine(request.machine).disk.full = true
         return
@@ -162,6 +168,10 @@ class WorldPort {
     const machine = this.#machines.get(id)
     if (!machine) throw new Error(`there is no machine "${id}" in this topology`)
     return machine
+  }
+
+  #writesOf(host: ServerHost): LateWrites {
+    return (host === FLEETLOCK_HOST ? this.lockServer : this.#updateServer).writes
   }
 
   #processes(id: string): SimProcesses {

@@ -126,6 +126,10 @@ async function perform(
       return server().impair(request.how)
     case 'impair-updates-host':
       return 'only the simulation can stop the update server in the middle of a request, or cut it from the store'
+    case 'hold-writes':
+      return "only the simulation can hold up a server's writes"
+    case 'probe-writes':
+      return { areHeld: false, onTheirWay: 0 }
     case 'probe-updates':
       return server().probe()
     case 'impair-fleetlock':
