@@ -135,7 +135,7 @@ class LosingPort {
 }
 
 /** Whoever asked has gone on. */
-const NOBODY: Reply = { open: true, answer: () => undefined }
+export const NOBODY: Reply = { open: true, answer: () => undefined }
 
 /** Does not hear of what was done. That a thing did not happen, it hears. */
 class Deaf implements Reply {

@@ -2,8 +2,8 @@
 // something newer. Its reads are answered as ever.
 
 import { ASKED } from '../../machine/asked.ts'
-import { HELD } from '../../machine/lost-answers.ts'
-import type { Port, Reply } from '../../runtime/host.ts'
+import { HELD, NOBODY } from '../../machine/lost-answers.ts'
+import type { Port } from '../../runtime/host.ts'
 import { unknown } from '../../runtime/operation.ts'
 import { RandomStream } from '../../runtime/random.ts'
 import { STORE_PORT } from '../../store/contract.ts'
@@ -12,8 +12,6 @@ import type { SimContext } from './sim-context.ts'
 
 /** So many time-outs of a call a write may come after it was given up. */
 const MOST_LATE = 3
-
-const NOBODY: Reply = { open: true, answer: () => undefined }
 
 /** Of one server. A write that has left outlives its process. */
 export class LateWrites {
