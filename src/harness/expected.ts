@@ -83,7 +83,7 @@ const WANTED: Partial<Record<Step['do'], WantedState['state']>> = {
   'destroy-unit': 'destroyed',
 }
 
-const broughtFile = (unit: string, file: string): BroughtFile => ({
+export const broughtFile = (unit: string, file: string): BroughtFile => ({
   unit,
   file,
   read() {

@@ -1,8 +1,6 @@
 // What minimising asks of a hunt: whether a schedule still shows the bug of a find, and which one shows it first.
 
 import { spare } from '../actions/set-max.ts'
-import { readUnit } from '../fleet/read-unit.ts'
-import { UnitFileInvalid } from '../fleet/unit-file/parse.ts'
 import { conflictBetween } from '../fleet/x-fleet/conflicts.ts'
 import { causeOf } from '../invariants/fingerprint.ts'
 import { replicasAvailable } from '../invariants/fleet/replicas-available.ts'
@@ -12,6 +10,7 @@ import { reference } from '../machine/reference.ts'
 import type { Schedule } from '../schedule/schedule.ts'
 import type { InstantWorld } from '../worlds/world.ts'
 import { fixedDraws } from './draws.ts'
+import { broughtFile } from './expected.ts'
 import { Flood, mostEventsOf, recordAtMost } from './flood.ts'
 import { isBroken, judge, type OwnPromises, violatedBy } from './judge.ts'
 import { bringsUnit } from './minimise/fleet.ts'
@@ -147,11 +146,7 @@ function letsMoreShare({ steps }: Schedule, { steps: before }: Schedule): boolea
 
 function mayShare(unit: string, file: string): boolean {
   if (!unit.includes('@')) return false
-  const instance = (name: string) => readUnit(unit.replace(/@.*(?=\.)/, `@${name}`), file)
-  try {
-    return conflictBetween(instance('one'), instance('other')) === undefined
-  } catch (error) {
-    if (error instanceof UnitFileInvalid) return false // it runs nowhere
-    throw error
-  }
+  const [one, other] = ['one', 'other'].map((name) => broughtFile(unit.replace(/@.*(?=\.)/, `@${name}`), file).read())
+  if (one === undefined || other === undefined) return false // it runs nowhere
+  return conflictBetween(one, other) === undefined
 }
