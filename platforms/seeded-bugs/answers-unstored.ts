@@ -4,15 +4,12 @@ import type { Platform } from '../../src/machine/platform.ts'
 import { reference } from '../../src/machine/reference.ts'
 import { type Call, ok, type Outcome, type Program } from '../../src/runtime/operation.ts'
 import { STORE_PORT, type StoreEnvelope, type TxnAnswer } from '../../src/store/contract.ts'
-import { withCalls } from './engine-calls.ts'
+import { serverWithCalls } from './server-calls.ts'
 
 const platform: Platform = {
   ...reference,
   name: 'answers-unstored',
-  openUpdates(config) {
-    const service = reference.openUpdates(config)
-    return { ...service, omaha: (request) => withCalls(service.omaha(request), takenForDone) }
-  },
+  openUpdates: serverWithCalls(takenForDone),
 }
 
 export default platform

@@ -2,11 +2,10 @@
 
 import { Call, type Program } from '../../src/runtime/operation.ts'
 
-/** @param instead what is done in place of a call; undefined: the call itself */
-export function* withCalls<T>(
-  program: Program<T>,
-  instead: (call: Call<unknown>) => Program<unknown> | undefined,
-): Program<T> {
+/** What is done in place of a call; undefined: the call itself. */
+export type Instead = (call: Call<unknown>) => Program<unknown> | undefined
+
+export function* withCalls<T>(program: Program<T>, instead: Instead): Program<T> {
   let step = program.next()
   while (step.done !== true) {
     let answer: unknown

@@ -5,15 +5,12 @@ import type { Platform } from '../../src/machine/platform.ts'
 import { reference } from '../../src/machine/reference.ts'
 import { type Call, fail, type Outcome, type Program } from '../../src/runtime/operation.ts'
 import { STORE_PORT, type StoreEnvelope, type TxnAnswer } from '../../src/store/contract.ts'
-import { withCalls } from './engine-calls.ts'
+import { serverWithCalls } from './server-calls.ts'
 
 const platform: Platform = {
   ...reference,
   name: 'lost-race-unanswered',
-  openUpdates(config) {
-    const service = reference.openUpdates(config)
-    return { ...service, omaha: (request) => withCalls(service.omaha(request), onceOnly) }
-  },
+  openUpdates: serverWithCalls(onceOnly),
 }
 
 export default platform

@@ -6,15 +6,12 @@ import { reference } from '../../src/machine/reference.ts'
 import { Call, type Program } from '../../src/runtime/operation.ts'
 import { STORE_PORT, type StoreEnvelope } from '../../src/store/contract.ts'
 import { ROLLOUTS_PREFIX } from '../../src/updates/server/keys.ts'
-import { withCalls } from './engine-calls.ts'
+import { serverWithCalls } from './server-calls.ts'
 
 const platform: Platform = {
   ...reference,
   name: 'only-writer',
-  openUpdates(config) {
-    const service = reference.openUpdates(config)
-    return { ...service, omaha: (request) => withCalls(service.omaha(request), unguarded) }
-  },
+  openUpdates: serverWithCalls(unguarded),
 }
 
 export default platform
