@@ -10,12 +10,13 @@ import { packageName } from '../src/updates/server/manifest.ts'
 import type { DiskBench, DiskMachine } from '../src/worlds/contracts/disk.ts'
 import { findEngine } from '../src/worlds/docker/engine/find-engine.ts'
 import { ensureImages } from '../src/worlds/docker/images/ensure-images.ts'
-import type { ContainerRun, MachineContainer } from '../src/worlds/docker/machines/container.ts'
+import { type ContainerRun, MachineContainer } from '../src/worlds/docker/machines/container.ts'
 import { osOptions, type Plan } from '../src/worlds/docker/provisioning/machine-options.ts'
 import { createNetwork, createPod, createUpdatesPod, type Pod } from '../src/worlds/docker/provisioning/pods.ts'
 import { runLabels } from '../src/worlds/docker/cleanup/run-labels.ts'
 import { sweep } from '../src/worlds/docker/cleanup/sweep.ts'
 import { Releases } from '../src/worlds/docker/updates/releases.ts'
+import { ServerProcess } from '../src/worlds/docker/theirs/server-process.ts'
 import { UpdateServerHandle } from '../src/worlds/docker/updates/update-server.ts'
 import { portServer, ServedPort } from './served-port.ts'
 
@@ -32,9 +33,11 @@ export async function openDiskBench(): Promise<DiskBench> {
   }
   await createNetwork(docker, plan)
   const pod = await createUpdatesPod(docker, plan)
-  await pod.server.start()
+  const container = new MachineContainer(pod.server)
+  const server = new ServerProcess({ container, what: 'the update server', fault: () => {}, theirs: undefined })
+  await server.start()
   let cuts = 0
-  const updates = new UpdateServerHandle({ ...pod, releases, newId: () => ++cuts })
+  const updates = new UpdateServerHandle({ ...pod, releases, process: server, newId: () => ++cuts })
   await updates.ready()
   const machines: Machine[] = []
   let count = 0

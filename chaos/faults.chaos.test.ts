@@ -75,6 +75,14 @@ const updateFaults: readonly (readonly Step[])[] = [
     { when: afterGrant(4000), do: 'impair-updates', how: 'slow', forMs: 1500 },
   ],
   [
+    { when: { at: 0 }, do: 'impair-updates', how: 'hung', forMs: 1500 }, // the release is published meanwhile
+    { when: afterGrant(0), do: 'impair-updates', how: 'unanswered', forMs: 1500 },
+  ],
+  [
+    { when: afterGrant(0), do: 'impair-updates', how: 'cut-off', forMs: 1500 },
+    { when: afterGrant(5000), do: 'impair-updates', how: 'late-writes', forMs: 1500 },
+  ],
+  [
     { when: at, do: 'replace-machine', machine: 'm1', forMs: 1000 },
     {
       when: { on: 'rollout.granted', machine: 'm0', plusMs: 0 },
@@ -174,3 +182,21 @@ describe('in containers each of these is witnessed, at its beginning and at its 
     120_000,
   )
 })
+
+test('a write of the FleetLock server reaches a real etcd after the server has given it up', async () => {
+  const steps: readonly Step[] = [
+    { when: at, do: 'impair-fleetlock', how: 'late-writes', forMs: 3000 },
+    { ...ask, when: { at: 500 } },
+  ]
+  const schedule: Schedule = { seatrial: 'schedule', version: 1, seed: 1, topology: asking, tuning: QUICK, steps }
+  await using world = dockerWorld()
+  const tried = await runTrial(world, schedule, reference)
+  hasHeld(tried)
+  const { events } = tried.recording
+  const seen = events.filter((event) => event.kind === 'step.witnessed')
+  expect(seen.map(({ what, verdict }) => `${what} ${verdict}`)).toEqual(['begin seen', 'end seen'])
+  const taken = events.find((event) => event.kind === 'store.put' && event.value.includes('"holders":["m0"]'))!
+  const before = events.filter(({ kind, at }) => kind === 'lock.attempt' && at > seen[0]!.at && at < taken.at)
+  expect(before.length).toBeGreaterThan(1) // it had tried anew
+  expect(taken.at - before[0]!.at).toBeGreaterThan(QUICK.callTimeoutMs / 2)
+}, 120_000)

@@ -9,6 +9,7 @@ import { scenariosIn } from '../properties/scenarios.ts'
 import { violatedBy } from '../src/harness/judge.ts'
 import { runTrial, type Tried } from '../src/harness/trial.ts'
 import type { Platform, UpdatesProgram } from '../src/machine/platform.ts'
+import type { Step } from '../src/schedule/schedule.ts'
 import { dockerWorld } from '../src/worlds/docker/docker-world.ts'
 import { hasHeld } from './as-expected.ts'
 import { goTool, whereGoIs } from './go-tool.ts'
@@ -19,12 +20,12 @@ const platformModule = join(import.meta.dirname, '../platforms/real-programs.ts'
 
 beforeAll(pythonImage, WITHIN_MS)
 
-async function tried(name: string, updates: UpdatesProgram): Promise<Tried> {
+async function tried(name: string, updates: UpdatesProgram, more: readonly Step[] = []): Promise<Tried> {
   const platform: Platform = { ...realPrograms, programs: { updates } }
   const schedule = scenariosIn('updates').find((scenario) => scenario.name === name)
   if (schedule === undefined) throw new Error(`there is no scenario ${name}`)
   await using world = dockerWorld({ platformModule })
-  return await runTrial(world, schedule, platform)
+  return await runTrial(world, { ...schedule, steps: [...schedule.steps, ...more] }, platform)
 }
 
 /** As the page does it with curl, which not every host has. */
@@ -52,8 +53,24 @@ test(
 whereGoIs("go-omaha's own server", () => {
   const program = goTool('omaha', 'seatrial/chaos/omaha/server')
   test(
-    'updates machines, which reboot in turn',
-    async () => hasHeld(await tried('update', { program: program(), port: 8000, tell: toldBy('release') })),
+    'updates machines, which reboot in turn; it can be made to hang, and has no store to be cut from',
+    async () => {
+      const faults = (['cut-off', 'late-writes', 'hung'] as const).map((how, index): Step => ({
+        when: { on: 'slot.writing', plusMs: 200 * index },
+        do: 'impair-updates',
+        how,
+        forMs: 2000,
+      }))
+      const run = await tried('update', { program: program(), port: 8000, tell: toldBy('release') }, faults)
+      hasHeld(run)
+      const { events } = run.recording
+      expect(events.filter((event) => event.kind === 'step.skipped').map(({ why }) => why)).toEqual([
+        expect.stringContaining("does not use the cluster's store"),
+        expect.stringContaining('has a client of its own'),
+      ])
+      const seen = events.filter((event) => event.kind === 'step.witnessed')
+      expect(seen.map(({ what, verdict }) => `${what} ${verdict}`)).toEqual(['begin seen', 'end seen'])
+    },
     WITHIN_MS,
   )
 })

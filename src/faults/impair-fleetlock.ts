@@ -39,7 +39,7 @@ export const impairFleetLockFault: Fault<ImpairFleetLock> = {
       how: z
         .enum(HOWS)
         .describe(
-          'The server is killed and starts anew at the end, stands still, answers late, is cut off from the store, or the answers of the store are lost. In the simulation only: its writes reach the store after it has given them up',
+          'The server is killed and starts anew at the end, stands still, answers late, is cut off from the store, the answers of the store are lost, or its writes reach the store after it has given them up',
         ),
       forMs: forMsField,
     })

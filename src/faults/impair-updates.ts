@@ -49,7 +49,7 @@ export const impairUpdatesFault: Fault<ImpairUpdates> = {
       how: z
         .enum(HOWS)
         .describe(
-          'The server is down or slow, or what it serves is truncated or corrupted. In the simulation only: it stands still, is cut off from the store, the answers of the store are lost, or its writes reach the store after it has given them up',
+          'The server is down or slow, or what it serves is truncated or corrupted; it stands still, is cut off from the store, the answers of the store are lost, or its writes reach the store after it has given them up',
         ),
       forMs: forMsField,
     })

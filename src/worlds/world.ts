@@ -3,6 +3,7 @@
 // only: nothing of Docker, nothing of the simulation.
 
 import type { Event, MachineId } from '../history/event.ts'
+import type { WritesProbe } from '../machine/late-writes.ts'
 import type { LostAnswers } from '../machine/lost-answers.ts'
 import type { Platform } from '../machine/platform.ts'
 import type { Setting } from '../machine/setting.ts'
@@ -62,12 +63,6 @@ export type LockServerFault = (typeof LOCK_SERVER_FAULTS)[number]
 
 /** The servers that stand beside the machines. */
 export type ServerHost = typeof UPDATES_HOST | typeof FLEETLOCK_HOST
-
-/** Whether a server's next write would be held up, and how many still are. */
-export interface WritesProbe {
-  readonly areHeld: boolean
-  readonly onTheirWay: number
-}
 
 /** What a client saw of the update server: whether it answers, how long that took, and whether a known payload came whole. */
 export interface UpdatesProbe {
@@ -212,7 +207,7 @@ export const buildRelease = (version: string, behaviour: Behaviour): WorldCall<D
   call({ kind: 'build-release', version, behaviour })
 /** Impairs the update server, for every machine. Impairments of different kinds add up; each is mended by its own id. */
 export const impairUpdates = (how: Impairment): WorldCall<CutId> => call({ kind: 'impair-updates', how })
-/** Impairs the update server's host, until that is mended. Only the simulation can do that: other worlds say why they cannot. */
+/** Impairs the update server's host, until that is mended. A text says why that cannot be done to this server. */
 export const impairUpdatesHost = (how: HostImpairment): WorldCall<CutId | string> =>
   call({ kind: 'impair-updates-host', how })
 /** Asks the update server as a machine would, from outside of all machines. */
@@ -222,7 +217,7 @@ export const impairFleetLock = (how: LockServerFault): WorldCall<CutId> => call(
 /** How long the FleetLock server takes to answer anything at all, in milliseconds; undefined: longer than `withinMs`. */
 export const timeFleetLock = (withinMs: number): WorldCall<number | undefined> =>
   call({ kind: 'time-fleetlock', withinMs })
-/** A server's writes reach the store after it has given them up, until that is mended. Other worlds than the simulation say why not. */
+/** A server's writes reach the store after it has given them up, until that is mended. A text says why not. */
 export const holdWrites = (host: ServerHost): WorldCall<CutId | string> => call({ kind: 'hold-writes', host })
 export const probeWrites = (host: ServerHost): WorldCall<WritesProbe> => call({ kind: 'probe-writes', host })
 /** Leaves no room on the machine's disk, until `freeDisk`. What is there stays. */

@@ -1,12 +1,12 @@
 // The FleetLock server of a simulation, which faults kill, stop and slow down.
 
 import { fleetLockConfig, type FleetLockPost, fleetLockService } from '../../machine/fleetlock.ts'
+import type { LateWrites } from '../../machine/late-writes.ts'
 import { FLEETLOCK_HOST } from '../../machine/topology.ts'
 import type { Reply } from '../../runtime/host.ts'
 import type { Outcome } from '../../runtime/operation.ts'
 import type { Json } from '../../runtime/wire.ts'
 import type { LockServerFault } from '../world.ts'
-import type { LateWrites } from './late-writes.ts'
 import type { Node } from './network.ts'
 import { SideServer } from './side-server.ts'
 import type { SimContext } from './sim-context.ts'

@@ -1,6 +1,7 @@
 // The host of a server that stands beside the machines of a simulation: its way to the store and to the wire.
 
 import type { Fact } from '../../history/event.ts'
+import type { LateWrites } from '../../machine/late-writes.ts'
 import { crash } from '../../machine/supervisor.ts'
 import { membersOf } from '../../machine/topology.ts'
 import type { Host, Port } from '../../runtime/host.ts'
@@ -8,7 +9,6 @@ import { RandomStream } from '../../runtime/random.ts'
 import { WIRE_PORT } from '../../runtime/wire.ts'
 import { STORE_PORT } from '../../store/contract.ts'
 import { Endpoints } from '../../store/endpoints.ts'
-import type { LateWrites } from './late-writes.ts'
 import type { Node } from './network.ts'
 import type { SimContext } from './sim-context.ts'
 

@@ -1,10 +1,10 @@
 // A server that stands beside the machines of a simulation: one process, which faults kill and make hang; one fault at a time has
 // hold of it.
 
+import { LateWrites } from '../../machine/late-writes.ts'
 import type { Host, Port } from '../../runtime/host.ts'
 import type { Program } from '../../runtime/operation.ts'
 import type { Task } from '../../runtime/task.ts'
-import { LateWrites } from './late-writes.ts'
 import type { Node } from './network.ts'
 import { sideHost } from './side-host.ts'
 import type { SimContext } from './sim-context.ts'
@@ -28,7 +28,9 @@ export class SideServer {
 
   constructor(context: SimContext, options: SideServerOptions) {
     this.node = `os:${options.name}`
-    this.writes = new LateWrites(context, options.name)
+    const { seed, timers, tuning } = context
+    const later = (ms: number, then: () => void): void => timers.callAt(timers.now() + ms, then)
+    this.writes = new LateWrites({ host: options.name, seed, callTimeoutMs: tuning.callTimeoutMs, later })
     this.#context = context
     this.#options = options
     this.#running = this.#start()

@@ -1,12 +1,12 @@
 // The update server of a simulation: its process, which has its state in the store, and what is wrong with it. The payloads that it
 // serves are in `transfer.ts`.
 
+import type { LateWrites } from '../../machine/late-writes.ts'
 import { UPDATES_HOST } from '../../machine/topology.ts'
 import { updateServerConfig, updatesService } from '../../machine/updates.ts'
 import type { Port } from '../../runtime/host.ts'
 import type { WireRequest } from '../../runtime/wire.ts'
 import type { Behaviour, DeclaredRelease, HostImpairment, Impairment, UpdatesProbe } from '../world.ts'
-import type { LateWrites } from './late-writes.ts'
 import type { Node } from './network.ts'
 import { SideServer } from './side-server.ts'
 import type { SimContext } from './sim-context.ts'

@@ -1,10 +1,10 @@
 // What the conductor asks of the simulation: see worlds/world.ts.
 
+import type { LateWrites, WritesProbe } from '../../machine/late-writes.ts'
 import { FLEETLOCK_HOST } from '../../machine/topology.ts'
 import type { Port, Reply } from '../../runtime/host.ts'
 import { awaitEvent } from '../await-event.ts'
-import type { CutId, DeclaredRelease, Probe, ServerHost, Slowness, WorldRequest, WritesProbe } from '../world.ts'
-import type { LateWrites } from './late-writes.ts'
+import type { CutId, DeclaredRelease, Probe, ServerHost, Slowness, WorldRequest } from '../world.ts'
 import type { LockServer } from './lock-server.ts'
 import type { Node } from './network.ts'
 import type { SimProcesses } from './processes.ts'
@@ -133,8 +133,11 @@ class WorldPort {
         return this.#fault([this.#updateServer.impairHost(request.how)])
       case 'impair-fleetlock':
         return this.#fault([this.lockServer.impair(request.how)])
-      case 'hold-writes':
-        return this.#fault([this.#writesOf(request.host).begin()])
+      case 'hold-writes': {
+        const writes = this.#writesOf(request.host)
+        writes.holds = true
+        return this.#fault([() => void (writes.holds = false)])
+      }
       case 'probe-writes':
         return this.#writesOf(request.host).probe()
       case 'fill-disk':

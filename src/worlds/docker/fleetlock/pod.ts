@@ -7,8 +7,6 @@ import type { Proxy } from 'toxiproxy-node-client'
 import { fleetLockConfig } from '../../../machine/fleetlock.ts'
 import { FLEETLOCK_HOST } from '../../../machine/topology.ts'
 import {
-  clientProxyPort,
-  CONFIG_VARIABLE,
   FLEETLOCK_LISTEN_PORT,
   FLEETLOCK_PROXY_PORT,
   type FleetLockPodConfig,
@@ -16,9 +14,10 @@ import {
   type WitnessPodConfig,
 } from '../in-container/config.ts'
 import type { LinkProxy } from '../machines/links.ts'
-import { containerName, LOGGED, membersIn, nicContainer, type Plan } from '../provisioning/machine-options.ts'
+import type { Plan } from '../provisioning/machine-options.ts'
 import { allOf, startedAt } from '../provisioning/pods.ts'
 import { createProxies, createServerProxy } from '../provisioning/proxies.ts'
+import { inServerPod, ofMachine, serverConfig, serverNicOptions } from '../provisioning/server-options.ts'
 import { createTheirs } from '../theirs/program.ts'
 import type { TheirFleetLock } from './theirs.ts'
 
@@ -37,9 +36,7 @@ export interface LockServerPod {
 /** Its proxies are ready, and nothing else is started yet. */
 export async function createLockServerPod(docker: Dockerode, plan: Plan): Promise<LockServerPod> {
   const { topology, programs } = plan
-  const members = membersIn(topology).map(({ n }) => clientProxyPort(n))
-  const ports = [NIC_API_PORT, FLEETLOCK_PROXY_PORT, ...members]
-  const nic = await docker.createContainer(nicContainer(plan, FLEETLOCK_HOST, ports))
+  const nic = await docker.createContainer(serverNicOptions(plan, FLEETLOCK_HOST, [FLEETLOCK_PROXY_PORT]))
   const started = async (): Promise<Pick<LockServerPod, 'url' | 'proxy' | 'links'>> => {
     const url = await startedAt(nic, FLEETLOCK_HOST, plan)
     const api = url(NIC_API_PORT)
@@ -54,7 +51,7 @@ export async function createLockServerPod(docker: Dockerode, plan: Plan): Promis
   const [network, server, witness] = await allOf([
     started(),
     program
-      ? createTheirs(docker, program, inPod(plan, 'os'), plan.images.machine)
+      ? createTheirs(docker, program, inServerPod(plan, FLEETLOCK_HOST, 'os'), plan.images.machine)
       : docker.createContainer(ownOptions(plan)),
     program && docker.createContainer(witnessOptions(plan, program)),
   ])
@@ -62,32 +59,11 @@ export async function createLockServerPod(docker: Dockerode, plan: Plan): Promis
 }
 
 function ownOptions(plan: Plan): ContainerCreateOptions {
-  const { topology, tuning, seed, epochMs, platform } = plan
-  return ofMachine(plan, 'os', 'fleetlock', {
-    config: fleetLockConfig(topology, tuning),
-    members: membersIn(topology).map(({ machine, n }) => ({ machine, port: clientProxyPort(n) })),
-    callTimeoutMs: tuning.callTimeoutMs,
-    seed,
-    epochMs,
-    ...(platform === undefined ? {} : { platform }),
-  } satisfies FleetLockPodConfig)
+  const config: FleetLockPodConfig = { ...serverConfig(plan), config: fleetLockConfig(plan.topology, plan.tuning) }
+  return ofMachine(plan, inServerPod(plan, FLEETLOCK_HOST, 'os'), 'fleetlock', config)
 }
 
-const witnessOptions = (plan: Plan, { called, port, slots }: TheirFleetLock): ContainerCreateOptions =>
-  ofMachine(plan, 'witness', 'fleetlock-witness', {
-    ...{ epochMs: plan.epochMs, program: called, port, slots },
-  } satisfies WitnessPodConfig)
-
-/** A program of the machine's image. */
-const ofMachine = (plan: Plan, part: 'os' | 'witness', program: string, config: object): ContainerCreateOptions => ({
-  ...inPod(plan, part),
-  Image: plan.images.machine,
-  Cmd: [program],
-  Env: [`${CONFIG_VARIABLE}=${JSON.stringify(config)}`],
-})
-
-const inPod = (plan: Plan, part: 'os' | 'witness'): ContainerCreateOptions => ({
-  name: containerName(plan, FLEETLOCK_HOST, part),
-  Labels: { ...plan.labels },
-  HostConfig: { ...LOGGED, NetworkMode: `container:${containerName(plan, FLEETLOCK_HOST, 'nic')}` },
-})
+function witnessOptions(plan: Plan, { called, port, slots }: TheirFleetLock): ContainerCreateOptions {
+  const config: WitnessPodConfig = { epochMs: plan.epochMs, program: called, port, slots }
+  return ofMachine(plan, inServerPod(plan, FLEETLOCK_HOST, 'witness'), 'fleetlock-witness', config)
+}

@@ -1,9 +1,9 @@
 // The gateway's container: starts it, and waits until it is ready or has ended.
 
-import { setTimeout as pause } from 'node:timers/promises'
 import type Dockerode from 'dockerode'
 import { oneLine } from '../engine/errors.ts'
 import { ImagesNeedSocket } from '../engine/socket.ts'
+import { onceItListens } from '../http/once-it-listens.ts'
 import type { CredentialsByRegistry } from '../images/credentials.ts'
 import { MachineContainer } from '../machines/container.ts'
 import { GATEWAY_PORT } from '../in-container/config.ts'
@@ -13,7 +13,6 @@ import { giveCredentials } from './credentials.ts'
 import { gatewayOptions, imagesVolume, type GatewayPlan } from './options.ts'
 
 const READY_WITHIN_MS = 20_000
-const ASK_AGAIN_MS = 20
 const LOG_LINES = 25
 
 export class GatewayContainer {
@@ -46,15 +45,10 @@ export class GatewayContainer {
   }
 
   async #serves(): Promise<void> {
-    const giveUpAt = performance.now() + READY_WITHIN_MS
-    for (;;) {
-      try {
-        return void (await (await fetch(this.url, { headers: { connection: 'close' } })).text())
-      } catch (error) {
-        if (performance.now() > giveUpAt) throw new Error(await this.#lastWords(), { cause: error })
-        await pause(ASK_AGAIN_MS)
-      }
-    }
+    const ask = async (): Promise<string> => (await fetch(this.url, { headers: { connection: 'close' } })).text()
+    await onceItListens(READY_WITHIN_MS, ask).catch(async (cause: unknown) => {
+      throw new Error(await this.#lastWords(), { cause })
+    })
   }
 
   /** Resolves when it has ended, with the last lines of its log. */

@@ -66,6 +66,9 @@ export const ENGINE_DATA = '/var/lib/docker'
 export const FLEETLOCK_PROXY_PORT = 23_700
 export const FLEETLOCK_LISTEN_PORT = 23_701
 
+/** Where the platform's own servers are told to hold up their writes. */
+export const WRITES_PORT = 23_702
+
 /** The exit status of `disk probe` when the disk is full. */
 export const DISK_FULL_STATUS = 85
 
@@ -146,14 +149,17 @@ export interface PodConfig {
   readonly locksmithd?: true
 }
 
-/** What the update server's container is told, in the same variable. */
-export interface UpdatesPodConfig {
-  readonly members: readonly MachineId[]
+/** What the container of each of the platform's own servers is told, in the same variable. */
+export interface ServerPodConfig extends Pick<PodConfig, 'members' | 'seed' | 'epochMs' | 'platform'> {
   readonly callTimeoutMs: number
-  readonly seed: number
-  readonly epochMs: number
+}
+
+export interface UpdatesPodConfig extends ServerPodConfig {
   readonly startsAt: number
-  readonly platform?: PodPlatform
+}
+
+export interface FleetLockPodConfig extends ServerPodConfig {
+  readonly config: FleetLockConfig
 }
 
 /** What the gateway's container is told, in the same variable. */
@@ -161,16 +167,6 @@ export interface GatewayPodConfig {
   readonly machines: readonly MachineId[]
   /** Machines' engines trust it. */
   readonly authority: Authority
-}
-
-/** What the FleetLock server's container is told, in the same variable. */
-export interface FleetLockPodConfig {
-  readonly config: FleetLockConfig
-  readonly members: PodConfig['members']
-  readonly callTimeoutMs: number
-  readonly seed: number
-  readonly epochMs: number
-  readonly platform?: PodPlatform
 }
 
 /** What the witness is told, in the same variable, that stands between machines and somebody else's FleetLock server. */

@@ -7,12 +7,11 @@ import { crash } from '../../../machine/supervisor.ts'
 import { FLEETLOCK_HOST } from '../../../machine/topology.ts'
 import { liveRunner } from '../../../runtime/live.ts'
 import type { Fact } from '../../../history/event.ts'
-import { Endpoints } from '../../../store/endpoints.ts'
-import { EtcdStore } from '../etcd/etcd-store.ts'
 import { openFleetLock } from '../http/fleetlock.ts'
 import { countBoot } from './boot-count.ts'
 import { CONFIG_VARIABLE, FLEETLOCK_LISTEN_PORT, type FleetLockPodConfig } from './config.ts'
 import { platformOf } from './platform.ts'
+import { serverStore } from './server-store.ts'
 import { stdoutSource } from './stdout.ts'
 
 /** Its container keeps them when it is killed and starts anew. */
@@ -21,23 +20,15 @@ const OWN_FILES = '/var/tmp'
 export async function main(): Promise<void> {
   process.on('SIGTERM', () => process.exit(0))
 
-  const { config, members, callTimeoutMs, seed, epochMs, platform } = JSON.parse(
-    process.env[CONFIG_VARIABLE] ?? 'null',
-  ) as FleetLockPodConfig
+  const told = JSON.parse(process.env[CONFIG_VARIABLE] ?? 'null') as FleetLockPodConfig
+  const { config, seed, epochMs, platform } = told
   const { kernel } = liveRunner(epochMs)
   const { record } = stdoutSource(`${FLEETLOCK_HOST}.${countBoot(OWN_FILES)}`, epochMs)
   const { answerFleetLock } = await platformOf(platform)
-  const ports = new Map(members.map(({ machine, port }) => [machine, port]))
-  const store = new EtcdStore({
-    kernel,
-    endpoints: new Endpoints([...ports.keys()]),
-    urlOf: (member) => `http://127.0.0.1:${ports.get(member)}`,
-    defaultWithinMs: callTimeoutMs,
-  })
   const writes = new OwnLockWrites()
   await openFleetLock({
     kernel,
-    store: store.port,
+    store: await serverStore(FLEETLOCK_HOST, kernel, told),
     config,
     answer: inItsOrder(answerFleetLock, (request) => writes.in(answerFleetLock(request, config), askerOf(request))),
     listen: { host: '0.0.0.0', port: FLEETLOCK_LISTEN_PORT },

@@ -6,40 +6,26 @@ import { crash } from '../../../machine/supervisor.ts'
 import { UPDATES_HOST } from '../../../machine/topology.ts'
 import { updateServerConfig } from '../../../machine/updates.ts'
 import { liveRunner } from '../../../runtime/live.ts'
-import { Endpoints } from '../../../store/endpoints.ts'
-import { EtcdStore } from '../etcd/etcd-store.ts'
 import { PayloadFiles } from '../updates/payload-files.ts'
 import { openUpdates } from '../http/updates.ts'
-import {
-  CONFIG_VARIABLE,
-  ETCD_CLIENT_PORT,
-  UPDATES_DIRECT_PORT,
-  UPDATES_LISTEN_PORT,
-  type UpdatesPodConfig,
-} from './config.ts'
+import { CONFIG_VARIABLE, UPDATES_DIRECT_PORT, UPDATES_LISTEN_PORT, type UpdatesPodConfig } from './config.ts'
 import { forTheHarness } from './payload-control.ts'
 import { platformOf } from './platform.ts'
+import { serverStore } from './server-store.ts'
 import { stdoutSource } from './stdout.ts'
 
 export async function main(): Promise<void> {
   process.on('SIGTERM', () => process.exit(0))
 
-  const { members, callTimeoutMs, seed, epochMs, startsAt, platform } = JSON.parse(
-    process.env[CONFIG_VARIABLE] ?? 'null',
-  ) as UpdatesPodConfig
+  const told = JSON.parse(process.env[CONFIG_VARIABLE] ?? 'null') as UpdatesPodConfig
+  const { seed, epochMs, startsAt, platform } = told
   const { kernel } = liveRunner(epochMs)
   const { record } = stdoutSource(`${UPDATES_HOST}.1`, epochMs)
   const payloads = new PayloadFiles('/var/lib/payloads')
   const { openUpdates: open } = await platformOf(platform)
-  const store = new EtcdStore({
-    kernel,
-    endpoints: new Endpoints(members),
-    urlOf: (member) => `http://${member}:${ETCD_CLIENT_PORT}`,
-    defaultWithinMs: callTimeoutMs,
-  })
   const common = {
     kernel,
-    store: store.port,
+    store: await serverStore(UPDATES_HOST, kernel, told),
     service: open(updateServerConfig(startsAt)),
     seed,
     record: (fact: object) => record(fact as Fact), // the server records facts only: see history/event.ts

@@ -26,6 +26,8 @@ const FOREVER_MS = 7 * 24 * 3_600_000
 
 const bothWays: readonly Direction[] = ['upstream', 'downstream']
 
+const WAYS: Readonly<Record<CutDirection, readonly Direction[]>> = { both: bothWays, answers: ['downstream'] }
+
 interface Link extends LinkProxy {
   readonly upstream: BlockableStream
   readonly downstream: BlockableStream
@@ -59,7 +61,15 @@ export class Links {
 
   /** @throws when the machine has no link to such a member */
   async cut(machine: MachineId, member: MachineId, direction: CutDirection): Promise<CutId> {
-    return this.#cut([this.#find('client', machine, member)], direction === 'both' ? bothWays : ['downstream'])
+    return this.#cut([this.#find('client', machine, member)], WAYS[direction])
+  }
+
+  /** From every member, as one cut. */
+  async cutFromStore(machine: MachineId, direction: CutDirection): Promise<CutId> {
+    return this.#cut(
+      this.#links.filter((link) => link.kind === 'client' && link.machine === machine),
+      WAYS[direction],
+    )
   }
 
   /** @throws when the machine has no link to such a member */

@@ -8,7 +8,7 @@ import { type MachineSpec, UPDATES_HOST } from '../../../machine/topology.ts'
 import type { LinkProxy } from '../machines/links.ts'
 import { oneLine } from '../engine/errors.ts'
 import { LOOPBACK, PortsOutOfReach, urlOf } from '../engine/port-host.ts'
-import { NIC_API_PORT } from '../in-container/config.ts'
+import { NIC_API_PORT, UPDATES_DIRECT_PORT, UPDATES_PROXY_PORT } from '../in-container/config.ts'
 import { Disk } from './disk.ts'
 import { replaceMember } from './replace-member.ts'
 import {
@@ -26,7 +26,7 @@ import {
 import { createProxies, createUpdatesProxy } from './proxies.ts'
 import { createTheirs } from '../theirs/program.ts'
 import type { TheirUpdates } from '../updates/theirs.ts'
-import { inUpdatesPod, updatesNicOptions, updatesOptions } from './server-options.ts'
+import { inServerPod, serverNicOptions, updatesOptions } from './server-options.ts'
 
 export interface Pod {
   readonly spec: MachineSpec
@@ -44,6 +44,8 @@ export interface Pod {
 export interface UpdatesPod {
   /** The proxy through which machines reach the server. */
   readonly proxy: Proxy
+  /** From the server to the members of the store. */
+  readonly links: readonly LinkProxy[]
   readonly nic: Dockerode.Container
   /** The platform's own server, or the witness of somebody else's. */
   readonly server: Dockerode.Container
@@ -92,18 +94,22 @@ async function createOs(docker: Dockerode, plan: Plan, spec: MachineSpec): Promi
 
 /** The update server's pod: its proxy is ready, and the server is not started yet. */
 export async function createUpdatesPod(docker: Dockerode, plan: Plan): Promise<UpdatesPod> {
-  const nic = await docker.createContainer(updatesNicOptions(plan))
-  const started = async (): Promise<Pick<UpdatesPod, 'url' | 'proxy'>> => {
+  const nic = await docker.createContainer(
+    serverNicOptions(plan, UPDATES_HOST, [UPDATES_PROXY_PORT, UPDATES_DIRECT_PORT]),
+  )
+  const started = async (): Promise<Pick<UpdatesPod, 'url' | 'proxy' | 'links'>> => {
     const url = await startedAt(nic, UPDATES_HOST, plan)
-    return { url, proxy: await createUpdatesProxy(url(NIC_API_PORT)) }
+    const api = url(NIC_API_PORT)
+    const links = await createProxies(api, plan.topology, { id: UPDATES_HOST, roles: [] })
+    return { url, links, proxy: await createUpdatesProxy(api) }
   }
   const program = plan.programs?.updates
-  const [{ url, proxy }, server, container] = await allOf([
+  const [network, server, container] = await allOf([
     started(),
     docker.createContainer(updatesOptions(plan)),
-    program && createTheirs(docker, program, inUpdatesPod(plan, 'os'), plan.images.machine),
+    program && createTheirs(docker, program, inServerPod(plan, UPDATES_HOST, 'os'), plan.images.machine),
   ])
-  return { url, proxy, nic, server, theirs: program && container && { program, container } }
+  return { ...network, nic, server, theirs: program && container && { program, container } }
 }
 
 async function startNic(

@@ -1,9 +1,9 @@
 // Waits until the Toxiproxy of a nic answers, and creates the machine's proxies in it.
 
-import { setTimeout as pause } from 'node:timers/promises'
 import toxiproxyClient, { type Proxy, type Toxiproxy as ToxiproxyType } from 'toxiproxy-node-client' // CommonJS: no named exports
 import { type MachineSpec, type Topology, UPDATES_HOST } from '../../../machine/topology.ts'
 import { PortsOutOfReach } from '../engine/port-host.ts'
+import { onceItListens } from '../http/once-it-listens.ts'
 import type { LinkProxy } from '../machines/links.ts'
 import {
   clientProxyPort,
@@ -20,7 +20,6 @@ const { Toxiproxy } = toxiproxyClient
 /** Each proxy has a second, inner one behind it, whose port is higher by this: see links.ts. */
 const INNER_PORT_OFFSET = 1_000
 const READY_WITHIN_MS = 10_000
-const ASK_AGAIN_MS = 10
 
 interface ProxyOptions {
   readonly name: string
@@ -84,14 +83,7 @@ export async function createServerProxy(api: string, name: string, port: number,
 }
 
 async function untilAnswers(toxiproxy: ToxiproxyType): Promise<void> {
-  const giveUpAt = performance.now() + READY_WITHIN_MS
-  for (;;) {
-    try {
-      await toxiproxy.getVersion()
-      return
-    } catch (error) {
-      if (performance.now() > giveUpAt) throw new PortsOutOfReach(`nothing answers at ${toxiproxy.host}`, error)
-      await pause(ASK_AGAIN_MS)
-    }
-  }
+  await onceItListens(READY_WITHIN_MS, () => toxiproxy.getVersion()).catch((error: unknown) => {
+    throw new PortsOutOfReach(`nothing answers at ${toxiproxy.host}`, error)
+  })
 }

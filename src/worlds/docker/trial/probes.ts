@@ -18,7 +18,7 @@ export interface ProbeTarget {
 }
 
 /** Whoever has links to the store: a machine, or a server beside them. */
-interface Near {
+export interface Near {
   readonly pod: Pick<Pod, 'url'>
   readonly machine: Pick<DockerMachine, 'running'>
 }

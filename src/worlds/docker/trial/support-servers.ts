@@ -10,8 +10,9 @@ import type { MachineLog } from '../machines/log.ts'
 import { MachineContainer, unexpectedExit } from '../machines/container.ts'
 import type { UpdatesPod } from '../provisioning/pods.ts'
 import type { LoggedContainer } from './harness-monitor.ts'
+import { HeldWrites } from './held-writes.ts'
 import type { Releases } from '../updates/releases.ts'
-import type { ServerProcess } from '../theirs/server-process.ts'
+import { ServerProcess } from '../theirs/server-process.ts'
 import { theirUpdateServer } from '../updates/their-server.ts'
 import { UpdateServerHandle } from '../updates/update-server.ts'
 
@@ -39,11 +40,13 @@ const LOG_LINES = 25
 export class SupportServers implements Disposable {
   readonly updates: UpdateServerHandle | undefined
   readonly fleetlock: LockServer | undefined
+  readonly writes: HeldWrites
   /** Those that write events. */
   readonly containers: LoggedContainer[] = []
   readonly #options: SupportServersOptions
-  /** Somebody else's. */
-  readonly #theirUpdates: ServerProcess | undefined
+  /** The platform's own update server, or the witness of somebody else's. */
+  readonly #loggedUpdates: LoggedContainer | undefined
+  readonly #updatesProcess: ServerProcess | undefined
 
   constructor(options: SupportServersOptions) {
     this.#options = options
@@ -56,9 +59,16 @@ export class SupportServers implements Disposable {
         crashed: crashedAt(FLEETLOCK_HOST),
       })
     if (this.fleetlock) this.containers.push(this.fleetlock.logged)
-    this.#theirUpdates = updates && theirUpdateServer(updates.pod, fault, crashedAt(UPDATES_HOST))
-    const { releases, pod } = updates ?? {}
-    this.updates = pod && releases && new UpdateServerHandle({ ...pod, releases, process: this.#theirUpdates, newId })
+    this.writes = new HeldWrites({ [FLEETLOCK_HOST]: fleetlock, [UPDATES_HOST]: updates?.pod }, newId)
+    if (!updates) return
+    const { releases, pod } = updates
+    const [container, log] = [new MachineContainer(pod.server), logOf(UPDATES_HOST)]
+    this.containers.push((this.#loggedUpdates = { container, log }))
+    const process =
+      theirUpdateServer(pod, fault, crashedAt(UPDATES_HOST)) ??
+      new ServerProcess({ container, what: 'the update server', fault, listen: () => log.open(), theirs: undefined })
+    this.#updatesProcess = process
+    this.updates = new UpdateServerHandle({ ...pod, releases, process, newId })
   }
 
   /**
@@ -66,27 +76,29 @@ export class SupportServers implements Disposable {
    * @throws PlatformUnfit when somebody else's does not
    */
   async start(): Promise<void> {
-    const { updates, gateway, fault } = this.#options
+    const { gateway, fault } = this.#options
     const ended = (evidence: string): void => fault('the gateway ended by itself', evidence)
     gateway?.ended().then(ended, (error: unknown) => ended(String(error)))
-    await Promise.all([this.fleetlock?.start(), this.#startUpdates(updates?.pod)])
-    await Promise.all([this.updates?.ready(), gateway?.ready()])
-    await this.#theirUpdates?.start() // it is asked through its witness
+    await Promise.all([this.fleetlock?.start(), this.#startUpdates(), gateway?.ready()])
   }
 
   [Symbol.dispose](): void {
     this.fleetlock?.[Symbol.dispose]()
-    this.#theirUpdates?.[Symbol.dispose]()
+    this.#updatesProcess?.[Symbol.dispose]()
   }
 
-  /** The platform's own server, or the witness of somebody else's. */
-  async #startUpdates(pod: UpdatesPod | undefined): Promise<void> {
-    if (!pod) return
-    const logged = { container: new MachineContainer(pod.server), log: this.#options.logOf(UPDATES_HOST) }
-    this.containers.push(logged)
-    const { log } = logged
-    const run = await logged.container.start(log.open())
-    const who = pod.theirs ? 'the witness of the update server' : 'the update server'
-    void run.exited.then((status) => this.#options.fault(...unexpectedExit(who, status, log.tail(LOG_LINES))))
+  async #startUpdates(): Promise<void> {
+    const [logged, process] = [this.#loggedUpdates, this.#updatesProcess]
+    if (!this.updates || !logged || !process) return
+    const isTheirs = this.updates.program !== undefined
+    await (isTheirs ? this.#startWitness(logged) : process.start())
+    await this.updates.ready()
+    if (isTheirs) await process.start() // it is asked through its witness
+  }
+
+  async #startWitness({ container, log }: LoggedContainer): Promise<void> {
+    const { exited } = await container.start(log.open())
+    const who = 'the witness of the update server'
+    void exited.then((status) => this.#options.fault(...unexpectedExit(who, status, log.tail(LOG_LINES))))
   }
 }

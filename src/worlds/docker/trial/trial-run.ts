@@ -95,7 +95,11 @@ export class TrialRun implements AsyncDisposable {
     let cuts = 0
     const newId = (): CutId => ++cuts
     this.#links = new Links(
-      [...[...pods.values()].flatMap((pod) => pod.proxies), ...(servers.fleetlock?.links ?? [])],
+      [
+        ...[...pods.values()].flatMap((pod) => pod.proxies),
+        ...(servers.fleetlock?.links ?? []),
+        ...(servers.updates?.pod.links ?? []),
+      ],
       newId,
     )
     const beside = new Map([FLEETLOCK_HOST, UPDATES_HOST].map((host) => [host, this.#recorder.source(host)]))
@@ -221,7 +225,7 @@ export class TrialRun implements AsyncDisposable {
   }
 
   #conductorHost(): Host {
-    const { updates, fleetlock: lockServer } = this.#servers
+    const { updates, fleetlock: lockServer, writes } = this.#servers
     const { topology, seed, ports: more } = this.#trial
     const numbers = new Map(topology.machines.map((spec, n) => [spec.id, n]))
     const ports = {
@@ -235,6 +239,7 @@ export class TrialRun implements AsyncDisposable {
         maintenance: this.#maintenance,
         updates,
         lockServer,
+        writes,
         machines: this.#machines,
         proxyPortOf: (kind, member) =>
           (kind === 'client' ? clientProxyPort : peerProxyPort)(numbers.get(member) as number),

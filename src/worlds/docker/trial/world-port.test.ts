@@ -2,6 +2,7 @@ import { expect, test } from '@jest/globals'
 import { Recorder } from '../../../history/recorder.ts'
 import { Links } from '../machines/links.ts'
 import { Maintenance } from '../maintenance/maintenance.ts'
+import { HeldWrites } from './held-writes.ts'
 import { worldPort } from './world-port.ts'
 
 test('a disk that stalls is said to be beyond containers, so that the step is skipped', async () => {
@@ -14,6 +15,7 @@ test('a disk that stalls is said to be beyond containers, so that the step is sk
     maintenance,
     updates: undefined,
     lockServer: undefined,
+    writes: new HeldWrites({ fleetlock: undefined, updates: undefined }, () => 0),
     failed: (_, error) => {
       throw error
     },

@@ -3,7 +3,7 @@
 import type { MachineId } from '../../../history/event.ts'
 import type { Recorder } from '../../../history/recorder.ts'
 import type { Port } from '../../../runtime/host.ts'
-import { FLEETLOCK_HOST } from '../../../machine/topology.ts'
+import { FLEETLOCK_HOST, UPDATES_HOST } from '../../../machine/topology.ts'
 import { awaitEvent } from '../../await-event.ts'
 import type { WorldRequest } from '../../world.ts'
 import type { LockServer } from '../fleetlock/server.ts'
@@ -12,7 +12,8 @@ import { MachineContainer } from '../machines/container.ts'
 import type { Maintenance } from '../maintenance/maintenance.ts'
 import { DISK, REFUSAL_FILE, WATCH_DELAY_FILE } from '../in-container/config.ts'
 import { LOSSES_FILE, lossesText } from '../in-container/losses.ts'
-import { probeLink, probeMachine, probeMember, probePeers, type ProbeTarget, timeLink } from './probes.ts'
+import type { HeldWrites } from './held-writes.ts'
+import { type Near, probeLink, probeMachine, probeMember, probePeers, type ProbeTarget, timeLink } from './probes.ts'
 import type { UpdateServerHandle } from '../updates/update-server.ts'
 
 export interface WorldPortOptions {
@@ -26,6 +27,7 @@ export interface WorldPortOptions {
   readonly updates: UpdateServerHandle | undefined
   /** Where a machine asks one. */
   readonly lockServer: LockServer | undefined
+  readonly writes: HeldWrites
   /** Called when a request could not be carried out. It gets no answer. */
   readonly failed: (request: string, error: unknown) => void
 }
@@ -50,7 +52,7 @@ export function worldPort(options: WorldPortOptions): Port {
 
 async function perform(
   request: Change,
-  { links, machines, proxyPortOf, maintenance, updates, lockServer }: WorldPortOptions,
+  { links, machines, proxyPortOf, maintenance, updates, lockServer, writes }: WorldPortOptions,
 ): Promise<unknown> {
   const at = (id: MachineId): ProbeTarget => {
     const found = machines.get(id)
@@ -65,6 +67,7 @@ async function perform(
     if (!lockServer) throw new Error('there is no FleetLock server: no machine has that strategy')
     return lockServer
   }
+  const near = (host: string): Near => (host === FLEETLOCK_HOST ? locks() : host === UPDATES_HOST ? server() : at(host))
   switch (request.kind) {
     case 'power-cut':
       return at(request.machine).machine.powerCut()
@@ -106,18 +109,14 @@ async function perform(
       return timeLink(at(request.machine), proxyPortOf('peer', request.peer), request.withinMs)
     case 'mend':
       // the id belongs to one of them
-      await Promise.all([links.mend(request.cut), updates?.mend(request.cut), lockServer?.mend(request.cut)])
+      await Promise.all([links, updates, lockServer, writes].map(async (each) => each?.mend(request.cut)))
       return undefined
     case 'probe-machine':
       return probeMachine(at(request.machine))
     case 'probe-member':
       return probeMember(at(request.machine))
     case 'probe-link':
-      return probeLink(
-        request.machine === FLEETLOCK_HOST ? locks() : at(request.machine),
-        at(request.member),
-        proxyPortOf('client', request.member),
-      )
+      return probeLink(near(request.machine), at(request.member), proxyPortOf('client', request.member))
     case 'probe-peers':
       return probePeers(at(request.machine), at(request.peer), proxyPortOf('peer', request.peer))
     case 'build-release':
@@ -125,11 +124,13 @@ async function perform(
     case 'impair-updates':
       return server().impair(request.how)
     case 'impair-updates-host':
-      return 'only the simulation can stop the update server in the middle of a request, or cut it from the store'
+      if (request.how === 'hung') return server().hang()
+      if (server().program) return "somebody else's update server does not use the cluster's store"
+      return links.cutFromStore(UPDATES_HOST, request.how === 'cut-off' ? 'both' : 'answers')
     case 'hold-writes':
-      return "only the simulation can hold up a server's writes"
+      return writes.hold(request.host)
     case 'probe-writes':
-      return { areHeld: false, onTheirWay: 0 }
+      return writes.probe(request.host)
     case 'probe-updates':
       return server().probe()
     case 'impair-fleetlock':

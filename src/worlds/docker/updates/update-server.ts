@@ -1,10 +1,10 @@
 // The harness's handle on the run's update server: it uploads payloads, impairs the connection of machines, and probes the server
 // as a machine would.
 
-import { setTimeout as pause } from 'node:timers/promises'
 import type { Proxy } from 'toxiproxy-node-client'
 import { packageName } from '../../../updates/server/manifest.ts'
 import type { Behaviour, CutId, DeclaredRelease, Impairment, UpdatesProbe } from '../../world.ts'
+import { onceItListens } from '../http/once-it-listens.ts'
 import { UPDATES_DIRECT_PORT, UPDATES_PROXY_PORT } from '../in-container/config.ts'
 import type { Telling } from '../in-container/updates-witness.ts'
 import type { ServerProcess } from '../theirs/server-process.ts'
@@ -18,30 +18,39 @@ export interface UpdateServerHandleOptions {
   readonly url: (port: number) => string
   readonly proxy: Pick<Proxy, 'addToxic'>
   readonly releases: Pick<Releases, 'build'>
-  /** Somebody else's server, and its process; absent: it is the platform's own. */
+  /** Somebody else's server; absent: it is the platform's own. */
   readonly theirs?: { readonly program: TheirUpdates } | undefined
-  readonly process?: Pick<ServerProcess, 'kill'> | undefined
+  readonly process: Pick<ServerProcess, 'runs' | 'kill' | 'hang'>
   /** A number that no other cut has. */
   readonly newId: () => CutId
 }
 
 const READY_WITHIN_MS = 20_000
-const ASK_AGAIN_MS = 50
 
 export class UpdateServerHandle {
   readonly #options: UpdateServerHandleOptions
   readonly #impairments: Impairments
+  /** What lets it go on, by the fault that makes it hang. */
+  readonly #hangs = new Map<CutId, () => Promise<void>>()
 
   constructor(options: UpdateServerHandleOptions) {
     this.#options = options
-    const { proxy, process, newId } = options
+    const { proxy, process, theirs, newId } = options
     const corrupt = (wrong: boolean): Promise<void> => this.#put(wrong ? 'corrupted' : 'whole')
-    this.#impairments = new Impairments({ proxy, corrupt, kill: process && (() => process.kill()), newId })
+    this.#impairments = new Impairments({ proxy, corrupt, kill: theirs && (() => process.kill()), newId })
   }
 
   /** Its URL for operators, which no impairment affects. */
   get direct(): string {
     return this.#options.url(UPDATES_DIRECT_PORT)
+  }
+
+  /** Where its links to the store are, and whether anything uses them. */
+  get pod(): Pick<UpdateServerHandleOptions, 'url'> {
+    return this.#options
+  }
+  get machine(): { readonly running: boolean } {
+    return { running: this.#options.process.runs }
   }
 
   /** Undefined: it is the platform's own. */
@@ -50,16 +59,8 @@ export class UpdateServerHandle {
   }
 
   /** Resolves once it serves. @throws the last failure when it does not in time */
-  async ready(): Promise<void> {
-    const giveUpAt = performance.now() + READY_WITHIN_MS
-    for (;;) {
-      try {
-        return await this.#put(`payloads/${CANARY_NAME}`, CANARY)
-      } catch (error) {
-        if (performance.now() > giveUpAt) throw error
-        await pause(ASK_AGAIN_MS)
-      }
-    }
+  ready(): Promise<void> {
+    return onceItListens(READY_WITHIN_MS, () => this.#put(`payloads/${CANARY_NAME}`, CANARY))
   }
 
   /** Serves the release in place of an earlier one of the same version. */
@@ -73,8 +74,17 @@ export class UpdateServerHandle {
     return this.#impairments.impair(how)
   }
 
-  mend(id: CutId): Promise<void> {
-    return this.#impairments.mend(id)
+  /** Our own takes no payload meanwhile, so a release that is published waits for it. */
+  async hang(): Promise<CutId> {
+    const id = this.#options.newId()
+    this.#hangs.set(id, await this.#options.process.hang())
+    return id
+  }
+
+  async mend(id: CutId): Promise<void> {
+    const goOn = this.#hangs.get(id)
+    this.#hangs.delete(id)
+    await (goOn ? goOn() : this.#impairments.mend(id))
   }
 
   probe(): Promise<UpdatesProbe> {
