@@ -37,9 +37,11 @@ export const configureAction: Action<Configure> = {
     .strictObject({
       do: z.literal('configure'),
       machine: machineField,
-      channel: channelSchema.optional().describe('The channel that it follows from then on. Absent: as before'),
-      strategy: z.enum(STRATEGIES).optional().describe('How it reboots from then on. Absent: as before'),
-      window: windowSchema.optional().describe('When it may reboot from then on. Absent: as before'),
+      channel: channelSchema
+        .optional()
+        .describe('The channel that it follows from then on. Absent: as it was delivered'),
+      strategy: z.enum(STRATEGIES).optional().describe('How it reboots from then on. Absent: as it was delivered'),
+      window: windowSchema.optional().describe('When it may reboot from then on. Absent: as it was delivered'),
       text: z
         .string()
         .max(100_000)
@@ -134,9 +136,9 @@ function configurations(
   )
 }
 
-/** Runs begin at midnight, if they do not say otherwise. */
+/** Runs begin at midnight UTC, if they do not say otherwise. */
 const windows: fc.Arbitrary<WindowSpec> = fc.constantFrom(
-  { start: '0:00', length: '1h' },
+  { start: '9:00', length: '1h', zone: 'Asia/Tokyo' },
   { start: '23:30', length: '5h' },
   { start: 'Thu 4:00', length: '30m' },
 )

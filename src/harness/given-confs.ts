@@ -17,6 +17,4 @@ export function givenConfs(steps: Schedule['steps']): ReadonlyMap<number, GivenC
 }
 
 const confOf = ({ channel, strategy, window, text }: Extract<Step, { readonly do: 'configure' }>): GivenConf['conf'] =>
-  text === undefined
-    ? { channel, strategy, hasWindow: window !== undefined, windowLength: window?.length.trim() }
-    : plainConf(text)
+  text === undefined ? { channel, strategy, window } : plainConf(text)

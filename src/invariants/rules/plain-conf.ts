@@ -4,16 +4,37 @@ export interface PlainConf {
   /** Null: the machine asks no update server. Undefined: as it was delivered. */
   readonly channel?: string | null | undefined
   readonly strategy?: string | undefined
-  readonly hasWindow: boolean
-  /** Of that window, as it was written, where that is known. Its start may be written in many ways. */
-  readonly windowLength?: string | undefined
+  /** Of the reboot lock. */
+  readonly group?: string | undefined
+  readonly window?: PlainWindow | undefined
 }
 
-const KNOWN: ReadonlySet<string | undefined> = new Set(
-  ['GROUP', 'SERVER', 'REBOOT_STRATEGY', 'LOCKSMITHD_GROUP'].concat(
-    ['START', 'LENGTH', 'TIMEZONE'].map((part) => `REBOOT_WINDOW_${part}`),
-  ),
-)
+interface PlainWindow {
+  readonly start: string
+  readonly length: string
+  readonly zone?: string | undefined
+}
+
+/**
+ * Whether the second one is the window that was asked for. Nothing is said of a start that is more than a day, hours and minutes.
+ * @param ownZone the machine's, for a window that names none
+ */
+export function isSameWindow(asked: PlainWindow, other: PlainWindow, ownZone = 'UTC'): boolean {
+  const start = plainStart(asked.start)
+  return (
+    (start === undefined || start === plainStart(other.start)) &&
+    asked.length.trim() === other.length.trim() &&
+    (asked.zone ?? ownZone) === (other.zone ?? ownZone)
+  )
+}
+
+function plainStart(start: string): string | undefined {
+  const [, day = '', hour, minute] = /^(?:([a-z]{3}) )?(\d+):(\d+)$/.exec(start.trim().toLowerCase()) ?? []
+  return hour === undefined ? undefined : `${day} ${Number(hour)}:${Number(minute)}`
+}
+
+const WINDOW = ['START', 'LENGTH', 'TIMEZONE'].map((part) => `REBOOT_WINDOW_${part}`)
+const KNOWN: ReadonlySet<string> = new Set(['GROUP', 'SERVER', 'REBOOT_STRATEGY', 'LOCKSMITHD_GROUP', ...WINDOW])
 
 /** What Flatcar's manual has people write to switch updates off. */
 const NO_SERVER = 'disabled'
@@ -30,9 +51,11 @@ export function plainConf(text: string): PlainConf | undefined {
   }
   const server = said.get('SERVER')
   if (server !== undefined && server !== NO_SERVER) return undefined
+  const [start, length, zone] = WINDOW.map((key) => said.get(key))
   return {
     channel: server === NO_SERVER ? null : said.get('GROUP'),
     strategy: said.get('REBOOT_STRATEGY'),
-    hasWindow: said.has('REBOOT_WINDOW_START'),
+    group: said.get('LOCKSMITHD_GROUP'),
+    window: start === undefined || length === undefined ? undefined : { start, length, zone },
   }
 }

@@ -12,10 +12,26 @@ const goesBy =
   (story: Story) =>
     void story.tell('m0', { kind: 'machine.configured', machine: 'm0', channel, strategy, window: null })
 
+const onBeta = (more: object) => (story: Story) =>
+  void story.tell('m0', {
+    kind: 'machine.configured',
+    machine: 'm0',
+    channel: 'beta',
+    strategy: 'reboot',
+    window: null,
+    ...more,
+  })
+
+const checks = (track: string, afterMs: number) => (story: Story) =>
+  void story.wait(afterMs).tell('m0', { kind: 'update.checked', machine: 'm0', track, result: 'no-update' })
+
 const given = (text: string): Step => ({ when: { at: 0 }, do: 'configure', machine: 'm0', text })
 const OFF = given('# for now\nREBOOT_STRATEGY=off\n')
 const NO_SERVER = given('GROUP=stable\nSERVER=disabled\n')
 const BETA: Step = { when: { at: 0 }, do: 'configure', machine: 'm0', channel: 'beta' }
+
+const NIGHTS = { start: 'Thu 4:00', length: '1h', zone: 'Asia/Tokyo' }
+const NIGHTLY = given('GROUP=beta\nREBOOT_WINDOW_START=04:00\nREBOOT_WINDOW_LENGTH=1h\nLOCKSMITHD_GROUP=db\n')
 
 describe('a machine goes by the file that it was given last', () => {
   test('and by what it was delivered with where that says nothing', () => {
@@ -24,7 +40,34 @@ describe('a machine goes by the file that it was given last', () => {
     expect(about(desk.then(goesBy({ channel: 'beta' })).judged(), ID)).toEqual({ kind: 'holds', judged: 5 })
   })
 
+  test('however it writes the window, and though a check that was under way ends on the old channel', () => {
+    const window = { start: '4:00', length: '1h', zone: 'UTC' }
+    const desk = new Desk().ask(NIGHTLY, 'ok', (story) => {
+      onBeta({ window, group: 'db' })(story)
+      checks('alpha', 1)(story)
+    })
+    expect(about(desk.then(checks('beta', 60_000)).judged(), ID)).toEqual({ kind: 'holds', judged: 1 })
+  })
+
+  test.each([{ start: 'Fri 4:00' }, { start: '4:00' }, { start: 'Thu 4:01' }, { zone: undefined }, { zone: 'UTC' }])(
+    'a window with %j is another one',
+    (wrong) => {
+      const desk = new Desk().ask({ ...BETA, window: NIGHTS }, 'ok', onBeta({ window: { ...NIGHTS, ...wrong } }))
+      expect(says(desk.judged(), ID)).toMatch(/by another reboot window than it was given\.$/)
+    },
+  )
+
   test.each<[string, Desk, RegExp]>([
+    [
+      'it stays in the group that it had',
+      new Desk().ask(NIGHTLY, 'ok', onBeta({ window: { start: '04:00', length: '1h' } })),
+      /by the lock of the group "\w*", and it belongs to "db"\.$/,
+    ],
+    [
+      'it names the right channel and asks for another',
+      new Desk().ask(BETA, 'ok', onBeta({})).then(checks('alpha', 60_000)),
+      /^m0 asked for updates of alpha at 01:0\d\.\d, and it was to follow beta\.$/,
+    ],
     [
       'what an earlier file said stays in force',
       new Desk()

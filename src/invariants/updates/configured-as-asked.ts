@@ -4,12 +4,12 @@ import { clock } from '../history/clock.ts'
 import { eventsAmong } from '../history/kinds.ts'
 import type { View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
-import type { PlainConf } from '../rules/plain-conf.ts'
+import { isSameWindow, type PlainConf } from '../rules/plain-conf.ts'
 
 type Configured = EventOf<'machine.configured'>
 
 /**
- * All that is judged of a machine's strategy, window and channel goes by what it says it goes by. Nothing is said of a file that a
+ * All else that is judged of a machine's strategy, group, window and channel goes by what it says it goes by. Nothing is said of a file that a
  * machine refuses, or that needs more than a plain reading. Source: flatcar/Flatcar #114 (machines went by the file of their image).
  */
 export const configuredAsAsked: Invariant = {
@@ -18,13 +18,38 @@ export const configuredAsAsked: Invariant = {
     'A machine goes by the update.conf that it was given last, and by what it was delivered with where that says nothing.',
   nature: 'safety',
   cases: 'configuration',
-  judge: (view) =>
-    each(configurationsOf(view), ({ event, conf }) => {
+  judge(view) {
+    const strayed = strayChecks(view)
+    return each(configurationsOf(view), ({ event, conf }) => {
+      const { machine, at, id, channel } = event
       const why = differenceFrom(conf, event, view)
-      if (why === undefined) return undefined
-      const { machine, at, id } = event
-      return { says: `${machine} has gone since ${clock(at)} by ${why}.`, at, events: [id] }
-    }),
+      if (why !== undefined) return { says: `${machine} has gone since ${clock(at)} by ${why}.`, at, events: [id] }
+      const check = strayed.get(event)
+      return (
+        check && {
+          says: `${machine} asked for updates of ${check.track} at ${clock(check.at)}, and it was to follow ${channel ?? 'none'}.`,
+          at: check.at,
+          events: [id, check.id],
+        }
+      )
+    })
+  },
+}
+
+/** Of each configuration, the first check on another channel than it names. A check that was under way may still end. */
+function strayChecks(view: View): ReadonlyMap<Configured, EventOf<'update.checked'>> {
+  const inForce = new Map<MachineId, Configured>()
+  const strayed = new Map<Configured, EventOf<'update.checked'>>()
+  for (const event of eventsAmong(view, 'machine.configured', 'update.checked')) {
+    if (event.kind === 'machine.configured') {
+      inForce.set(event.machine, event)
+      continue
+    }
+    const said = inForce.get(event.machine)
+    if (said === undefined || said.channel === event.track || strayed.has(said)) continue
+    if (event.at > said.at + view.tuning.callTimeoutMs) strayed.set(said, event)
+  }
+  return strayed
 }
 
 interface Given {
@@ -34,7 +59,7 @@ interface Given {
 }
 
 /** A machine that was given nothing yet. */
-const DELIVERED: PlainConf = { hasWindow: false }
+const DELIVERED: PlainConf = {}
 
 function* configurationsOf(view: View): Generator<Given> {
   const { configures } = view.expected
@@ -72,7 +97,7 @@ function* configurationsOf(view: View): Generator<Given> {
 /** What it goes by that it should not, as half a sentence. */
 function differenceFrom(
   conf: PlainConf,
-  { machine, channel, strategy, window }: Configured,
+  { machine, channel, strategy, window, group }: Configured,
   view: View,
 ): string | undefined {
   const spec = machineOf(view.topology, machine)
@@ -83,8 +108,11 @@ function differenceFrom(
   ]
   if (channel !== follows) return `the channel ${channel ?? '(none)'}, and it was to follow ${follows ?? 'none'}`
   if (strategy !== reboots) return `the strategy ${strategy}, and it was given ${reboots}`
-  const isItsWindow = conf.hasWindow
-    ? window !== null && (conf.windowLength ?? window.length) === window.length
+  // a client of FleetLock is told its group elsewhere
+  const [isIn, belongs] = [group ?? spec.group, (strategy === 'fleetlock' ? undefined : conf.group) ?? spec.group]
+  if (isIn !== belongs) return `the lock of the group "${isIn}", and it belongs to "${belongs}"`
+  const isItsWindow = conf.window
+    ? window !== null && isSameWindow(conf.window, window, spec.timeZone)
     : JSON.stringify(window) === JSON.stringify(spec.window ?? null)
   return isItsWindow ? undefined : 'another reboot window than it was given'
 }
