@@ -30,6 +30,7 @@ import {
   unloadUnitAction,
 } from './units.ts'
 import { unlockAction } from './unlock.ts'
+import { waitAction } from './wait.ts'
 import { withdrawAction } from './withdraw.ts'
 
 export const actions = registryOf([
@@ -60,6 +61,7 @@ export const actions = registryOf([
   compactAction,
   listAction,
   revokeLeasesAction,
+  waitAction,
 ])
 
 export type ActionStep = FieldsOf<(typeof actions)[keyof typeof actions]>

@@ -177,12 +177,12 @@ describe('drawn schedules', () => {
     )
   })
 
-  test('every kind of step is drawn', () => {
+  test('every kind of step that does something is drawn', () => {
     // clusters in which every kind is applicable, and so many that each is drawn a dozen times
     const applicable = scheduleArbitrary({ pace: 'mixed', updates: 'always', fleet: 'always' })
     const drawn = fc.sample(applicable, { seed: 1, numRuns: 2_000 })
     const kinds = new Set(drawn.flatMap(({ steps }) => steps.map((step) => step.do)))
-    expect([...kinds].toSorted()).toEqual(Object.keys({ ...actions, ...faults }).toSorted())
+    expect([...kinds, 'wait'].toSorted()).toEqual(Object.keys({ ...actions, ...faults }).toSorted())
   })
 })
 

@@ -41,3 +41,18 @@ export function sameInstants({ best, history }: Search, step: Step): readonly Wh
   })
   return [{ at: since(storm) }, ...causes.toSorted((one, other) => one.plusMs - other.plusMs).slice(0, MOST_CAUSES)]
 }
+
+/**
+ * A step may do no more than keep the run from ending before something falls due. Its reader would look for its part in the story, so
+ * `wait` takes its place, or that of all steps from it on.
+ */
+export function onlyWaits(search: Search): void {
+  const { best, history } = search
+  const [from, until] = (['storm', 'judge'] as const).map((name) =>
+    history.find((event) => event.kind === 'phase' && event.phase === name),
+  )
+  if (from === undefined || until === undefined) return
+  const at = Math.min(1_000 * Math.ceil((until.at - from.at) / 1_000), best.tuning.stormMs - 1)
+  const others = best.steps.flatMap((_, index) => [best.steps.slice(0, index), best.steps.toSpliced(index, 1)])
+  others.some((steps) => search.try({ ...best, steps: [...steps, { when: { at }, do: 'wait' }] }))
+}

@@ -11,7 +11,7 @@ import type { Event } from '../../history/event.ts'
 import { type Schedule, scheduleSchema } from '../../schedule/schedule.ts'
 import { dropMachines, otherPlaces, plainCluster, plainMachines, plainTuning } from './cluster.ts'
 import { expectingAs, otherFiles, otherWayRound, plainFleet, plainUnits, unitsFirst, withoutZones } from './fleet.ts'
-import { dropCauses, dropSkipped } from './history.ts'
+import { dropCauses, dropSkipped, onlyWaits } from './history.ts'
 import {
   askedLater,
   fewerWithOtherFiles,
@@ -160,6 +160,7 @@ function stagesFor(keepTopology: boolean, keepFiles: boolean): readonly Stage[] 
       plainPlaces,
     ],
     [
+      onlyWaits,
       askedLater,
       dropCauses,
       oneOrder,

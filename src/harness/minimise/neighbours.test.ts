@@ -113,3 +113,22 @@ test('a machine that comes after others still does when they have other names', 
     ['m2', undefined],
   ])
 })
+
+test('a step that only keeps the run going becomes a wait', () => {
+  const crashes = { when: { at: 0 }, do: 'power-cut', machine: 'm0', forMs: 1_000 } as const
+  const drawn: Schedule = {
+    ...BARE,
+    topology: cluster({ both: 1 }),
+    tuning: QUICK,
+    steps: [crashes, { ...HANG, machine: 'm0', when: { at: 7_300 } }],
+  }
+  const lastsMs = ({ steps }: Schedule) => Math.max(0, ...steps.map(({ when }) => ('at' in when ? when.at : 0)))
+  const fails = (each: Schedule) => each.steps[0]?.do === 'power-cut' && each.steps.length > 1 && lastsMs(each) >= 7_000
+  const phases = [
+    ['storm', 500],
+    ['judge', 9_900],
+  ] as const
+  const history = () => phases.map(([phase, at]) => ({ kind: 'phase', phase, at }) as Event)
+  const { steps } = minimise(drawn, fails, { keepTopology: true, history }).schedule
+  expect(steps).toMatchObject([{ do: 'power-cut' }, { when: { at: 10_000 }, do: 'wait' }])
+})

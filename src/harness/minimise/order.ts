@@ -21,6 +21,9 @@ export const STARTS: readonly string[] = [
 /** A step of a rare kind is less simple than any of the others. */
 const RARE = Object.keys(kinds).length
 
+/** To do nothing is simplest of all. */
+const weightOf = (kind: Step['do']): number => (kind === 'wait' ? -1 : placeOf(kind) + (kinds[kind].rare ? RARE : 0))
+
 /** Another word for yes, or a pattern that is not just for all instances. */
 const ROUNDABOUT = /^Global=(?!true$)|^Conflicts=.*(?<!@)[*?[]/m
 
@@ -37,7 +40,7 @@ const MEASURES: readonly ((schedule: Schedule) => number)[] = [
   ({ startsAt }) => (startsAt === undefined ? 0 : rankIn(STARTS, startsAt)),
   ({ steps }) => sum(steps, (step) => (step.do === 'publish' && step.behaviour !== undefined ? 1 : 0)),
   ({ topology }) => sum(topology.machines, oddities),
-  ({ steps }) => sum(steps, ({ do: kind }) => placeOf(kind) + (kinds[kind].rare ? RARE : 0)),
+  ({ steps }) => sum(steps, ({ do: kind }) => weightOf(kind)),
   ({ steps }) => sum(steps, ({ when }) => awkwardness(when)),
   ({ steps }) => sum(steps, (step) => ('file' in step && ROUNDABOUT.test(step.file ?? '') ? 1 : 0)),
   misnamedIn,
