@@ -108,10 +108,16 @@ function* comeUp({ topology, tuning }: Schedule, quiescence: Quiescence): Progra
   while ((yield* range({ key: 'health' })).kind !== 'ok') yield* sleep(tuning.heartbeatMs)
 }
 
-function* comeToRest(quiescence: Quiescence, { callTimeoutMs }: Tuning): Program<void> {
+function* comeToRest(quiescence: Quiescence, { callTimeoutMs, settleMs }: Tuning): Program<void> {
+  // the other half is for what the cluster does about a program that has ended
+  const endsBy = (yield* now()) + settleMs / 2
   // what was held up by a fault (a write in the buffers of a member that hung) arrives only once that fault is mended
-  do yield* stays(() => quiescence.quiet, callTimeoutMs)
+  const rest = (): Program<void> => stays(() => quiescence.quiet, callTimeoutMs)
+  do yield* rest()
   while ((yield* now()) < quiescence.judgeableAt)
+  if (!quiescence.expectsEndBy(endsBy)) return
+  while (quiescence.expectsEndBy(endsBy) && (yield* now()) < endsBy) yield* sleep(callTimeoutMs)
+  yield* rest()
 }
 
 /** Waits until the condition is true, and true still after so long. */

@@ -10,6 +10,7 @@ import { isFault } from '../schedule/kinds.ts'
 import type { Schedule, Step } from '../schedule/schedule.ts'
 import { FleetQuiescence } from './fleet-quiescence.ts'
 import { OrderedStops } from './ordered-stops.ts'
+import { OwnEnds } from './own-ends.ts'
 import { UpdateQuiescence } from './update-quiescence.ts'
 
 const STAYS_OFF: ReadonlySet<string> = new Set(['lost', 'shutdown'])
@@ -27,6 +28,7 @@ export class Quiescence {
   readonly #updates: UpdateQuiescence
   readonly #fleet: FleetQuiescence
   readonly #stops: OrderedStops
+  readonly #ends: OwnEnds
   readonly #schedule: Schedule
 
   constructor(schedule: Schedule) {
@@ -34,6 +36,7 @@ export class Quiescence {
     this.#updates = new UpdateQuiescence(schedule)
     this.#fleet = new FleetQuiescence(schedule.topology)
     this.#stops = new OrderedStops(schedule.tuning)
+    this.#ends = new OwnEnds(schedule)
     for (const { id, spare } of schedule.topology.machines) {
       this.#bootNotGood.add(id)
       this.#neverBooted.add(id)
@@ -45,6 +48,7 @@ export class Quiescence {
     this.#updates.see(event)
     this.#fleet.see(event)
     this.#stops.see(event)
+    this.#ends.see(event)
     switch (event.kind) {
       case 'machine.on':
         this.#lost.delete(event.machine)
@@ -120,6 +124,11 @@ export class Quiescence {
   /** Before this time it cannot be told from a quiet cluster that it has ignored an order. */
   get judgeableAt(): number {
     return this.#stops.lastDueAt
+  }
+
+  /** Whether a unit's program is to end by itself by then, as none of that unit has done yet. */
+  expectsEndBy(at: number): boolean {
+    return this.#ends.isAnyDueBy(at)
   }
 
   #expect(step: Step): void {

@@ -1,0 +1,57 @@
+// A program that is going to end by itself looks like one that runs for ever, and the cluster as if it were at rest. Where the schedule
+// says that one ends, the run has to see that once, or else it would tell of a unit that "ran all the time".
+
+import { kindOfUnit } from '../fleet/unit-file/names.ts'
+import type { Event, EventOf } from '../history/event.ts'
+import { behaviourOf } from '../machine/app.ts'
+import { type AppSpecs, namesOfImage, specOf } from '../machine/app-spec.ts'
+import type { Schedule } from '../schedule/schedule.ts'
+
+export class OwnEnds {
+  readonly #apps: AppSpecs
+  /** By unit or template: how long its program runs, by the file that it was given last. */
+  readonly #runsMs = new Map<string, number | undefined>()
+  /** The copies that run of units whose end has not been seen yet, and when each is to end. */
+  readonly #due = new Map<EventOf<'unit.up'>, number>()
+  readonly #seen = new Set<string>()
+
+  constructor({ steps, apps = {} }: Pick<Schedule, 'steps' | 'apps'>) {
+    this.#apps = apps
+    for (const step of steps) {
+      if ('file' in step && step.file !== undefined) this.#runsMs.set(step.unit, runsMs(step.unit, step.file, apps))
+    }
+  }
+
+  see(event: Event): void {
+    if (event.kind === 'unit.up') this.#began(event)
+    if (event.kind !== 'unit.down' && event.kind !== 'machine.off') return
+    for (const [copy, dueAt] of this.#due) {
+      if (copy.machine !== event.machine || (event.kind === 'unit.down' && event.process !== copy.process)) continue
+      this.#due.delete(copy)
+      if (event.kind === 'unit.down' && event.at >= dueAt) this.#seen.add(copy.unit)
+    }
+  }
+
+  /** Whether a program still runs that is to end by then. */
+  isAnyDueBy(at: number): boolean {
+    return [...this.#due].some(([{ unit }, dueAt]) => dueAt <= at && !this.#seen.has(unit))
+  }
+
+  #began(copy: EventOf<'unit.up'>): void {
+    const { unit, at } = copy
+    const ms =
+      this.#runsMs.get(this.#runsMs.has(unit) ? unit : kindOfUnit(unit)) ?? specOf(this.#apps, unit, [])?.ends?.afterMs
+    if (ms !== undefined && !this.#seen.has(unit)) this.#due.set(copy, at + ms)
+  }
+}
+
+/**
+ * Undefined: nothing says that it ends. Any word of the command may be the program or its image, behind `docker run` or a shell: to
+ * take a wrong one for it only makes the run longer.
+ */
+function runsMs(unit: string, file: string, apps: AppSpecs): number | undefined {
+  const command = [...file.matchAll(/^\s*ExecStart\s*=((?:.*\\\r?\n)*.*)/gm)].at(-1)?.[1] ?? ''
+  const words = command.split(/[\s"'\\]+/).filter((word) => word !== '')
+  const known = words.map((_, index) => behaviourOf(words.slice(index))?.ends?.afterMs ?? 0)
+  return known.find((ms) => ms > 0) ?? specOf(apps, unit, words.flatMap(namesOfImage))?.ends?.afterMs
+}
