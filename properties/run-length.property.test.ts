@@ -25,6 +25,7 @@ function played(service: string, apps: AppSpecs = {}, more: readonly Step[] = []
 
 test.each<[string, string, AppSpecs?]>([
   ['its flags', 'ExecStart=/usr/bin/app --exit 1 --after-ms 8000'],
+  ['its time limit', 'ExecStart=/usr/bin/app\nRuntimeMaxSec=8s'],
   ['what is known of its program', 'ExecStart=/opt/shop --port 80', { '/opt/shop': CRASHES }],
   [
     'what is known of its image',

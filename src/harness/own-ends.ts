@@ -1,6 +1,7 @@
 // A program that is going to end by itself looks like one that runs for ever, and the cluster as if it were at rest. Where the schedule
 // says that one ends, the run has to see that once, or else it would tell of a unit that "ran all the time".
 
+import { parseTimeSpan } from '../fleet/manager/read/time-span.ts'
 import { kindOfUnit } from '../fleet/unit-file/names.ts'
 import type { Event, EventOf } from '../history/event.ts'
 import { behaviourOf } from '../machine/app.ts'
@@ -45,12 +46,20 @@ export class OwnEnds {
   }
 }
 
+/** Undefined: nothing says that it ends. */
+function runsMs(unit: string, file: string, apps: AppSpecs): number | undefined {
+  const own = programMs(unit, lastValue(file, /^\s*ExecStart\s*=((?:.*\\\r?\n)*.*)/gm), apps)
+  const ms = Math.min(own ?? Infinity, parseTimeSpan(lastValue(file, /^\s*RuntimeMaxSec\s*=(.*)/gm)) || Infinity)
+  return ms === Infinity ? undefined : ms
+}
+
+const lastValue = (file: string, option: RegExp): string => [...file.matchAll(option)].at(-1)?.[1]?.trim() ?? ''
+
 /**
- * Undefined: nothing says that it ends. Any word of the command may be the program or its image, behind `docker run` or a shell: to
+ * Any word of the command may be the program or its image, behind `docker run` or a shell: to
  * take a wrong one for it only makes the run longer.
  */
-function runsMs(unit: string, file: string, apps: AppSpecs): number | undefined {
-  const command = [...file.matchAll(/^\s*ExecStart\s*=((?:.*\\\r?\n)*.*)/gm)].at(-1)?.[1] ?? ''
+function programMs(unit: string, command: string, apps: AppSpecs): number | undefined {
   const words = command.split(/[\s"'\\]+/).filter((word) => word !== '')
   const known = words.map((_, index) => behaviourOf(words.slice(index))?.ends?.afterMs ?? 0)
   return known.find((ms) => ms > 0) ?? specOf(apps, unit, words.flatMap(namesOfImage))?.ends?.afterMs
