@@ -26,7 +26,7 @@ export interface Service {
 /** @param end of the history, in milliseconds */
 export function servicesOf(presences: readonly Presence[], end: number): readonly Service[] {
   const services = Map.groupBy(
-    presences.filter(({ life }) => life.wanted.length > 0),
+    presences.filter(({ life }) => life.wanted.length > 0 && !life.isDone),
     ({ life }) => serviceOf(life.name),
   )
   return [...services].map(([name, instances]) => ({

@@ -77,8 +77,8 @@ function unitWords({ events }: RunResult): string | undefined {
   const atEnd = presences.filter(({ life }) => life.wanted.at(-1)?.to === undefined)
   const wanted = atEnd.length > 0 ? atEnd : presences
   if (wanted.length === 0) return undefined
-  const there = wanted.filter(({ there: spans }) =>
-    atEnd.length > 0 ? spans.some(({ to }) => to === undefined) : spans.length > 0,
+  const there = wanted.filter(({ life, there: spans }) =>
+    atEnd.length > 0 && !life.isDone ? spans.some(({ to }) => to === undefined) : spans.length > 0,
   )
   const away = servicesOf(wanted, events.at(-1)?.at ?? 0).filter(({ since }) => since?.fewest === 0)
   const [first] = away

@@ -10,9 +10,11 @@ export interface Stretch {
 /** When at least one copy ran: stretches that do not touch, in order. `end`: of the history. */
 export const runningOf = ({ copies }: UnitLife, end: number): readonly Stretch[] => joined(copies, end)
 
-/** When its target state was launched and no copy of it ran. */
-export const gapsOf = (life: UnitLife, end: number): readonly Stretch[] =>
-  gapsIn(joined(life.wanted, end), runningOf(life, end), end)
+/** When its target state was launched and no copy of it ran, until it was done. */
+export function gapsOf(life: UnitLife, end: number): readonly Stretch[] {
+  const gaps = gapsIn(joined(life.wanted, end), runningOf(life, end), end)
+  return life.isDone ? gaps.filter(({ to }) => to < end) : gaps
+}
 
 /** What of the one is not covered by the other; both do not touch, and are in order. */
 export function gapsIn(wanted: readonly Stretch[], covered: readonly Stretch[], end: number): readonly Stretch[] {

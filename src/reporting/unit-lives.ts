@@ -13,7 +13,7 @@ export interface Lasting {
   readonly index: number
 }
 
-/** A main process of a unit. */
+/** A main process of a unit; or the time for which it is active without one, as a timer, a mount, or a job that remains after its exit. */
 export interface CopyRun extends Lasting {
   readonly unit: string
   readonly machine: MachineId
@@ -47,6 +47,8 @@ export interface UnitLife {
   readonly wanted: readonly (Lasting & { readonly revision: number })[]
   /** When its record was removed; undefined: it is there, or never was. */
   readonly destroyed: (Lasting & { readonly revision: number }) | undefined
+  /** It is a job that has done its work since it was last started, and is not meant to go on. */
+  readonly isDone: boolean
   /** What an agent could not do with it, the last time. */
   readonly trouble: { readonly word: EventOf<'unit.task-failed'>; readonly index: number } | undefined
   /** The engine's words, oldest first, with their places in the history. */
@@ -106,10 +108,13 @@ class Life implements UnitLife {
   readonly claims: Open<Standing>[] = []
   readonly wanted: Open<UnitLife['wanted'][number]>[] = []
   destroyed: UnitLife['destroyed']
+  isDone = false
   trouble: UnitLife['trouble']
   readonly words: { readonly word: EngineWord; readonly index: number }[] = []
   readonly states = new Map<MachineId, EventOf<'unit.state'>>()
   readonly #running = new Map<string, Open<CopyRun>>()
+  /** By machine: its latest copy, until the manager shows that the unit is down. */
+  readonly #latest = new Map<MachineId, Open<CopyRun>>()
   readonly #moving = new Map<MachineId, Open<Changing>>()
 
   constructor(name: string) {
@@ -127,6 +132,7 @@ class Life implements UnitLife {
     } else if (part === 'target-state') {
       const launched = value === 'launched'
       if (launched === isOpen(this.wanted)) return
+      this.isDone = false
       if (launched) this.wanted.push({ from: at, index, revision })
       else close(this.wanted, at)
     } else if (part === 'object') {
@@ -139,6 +145,8 @@ class Life implements UnitLife {
     const copy: Open<CopyRun> = { unit, machine, from: at, index }
     this.copies.push(copy)
     this.#running.set(processKey(machine, process), copy)
+    this.#latest.set(machine, copy)
+    this.isDone = false
   }
 
   down({ machine, process, at, how }: EventOf<'unit.down'>): void {
@@ -149,17 +157,37 @@ class Life implements UnitLife {
   off(machine: MachineId, at: number): void {
     for (const [key, copy] of this.#running) if (copy.machine === machine) this.#end(key, at, `${machine} went off`)
     this.states.delete(machine)
+    this.#latest.delete(machine)
     this.#settle(machine, at)
   }
 
   shown(event: EventOf<'unit.state'>, index: number): void {
     const machine = machineOf(event.source)
+    if (event.active === 'active' && (event.sub === 'exited' || !this.name.endsWith('.service')))
+      this.#remain(machine, event.at, index)
+    else this.#end(processKey(machine, NO_PROCESS), event.at, event.active)
+    if (event.active === 'inactive' || event.active === 'failed') {
+      const wasStarting = this.states.get(machine)?.active === 'activating'
+      this.isDone ||= wasStarting && event.active === 'inactive' && this.#latest.get(machine)?.how === WELL
+      this.#latest.delete(machine)
+    }
     this.states.set(machine, event)
     this.#settle(machine, event.at)
     if (!event.active.endsWith('ing')) return
     const span: Open<Changing> = { machine, from: event.at, index, says: `${event.active} (${event.sub})` }
     this.changing.push(span)
     this.#moving.set(machine, span)
+  }
+
+  /** It is active without a process. Where one did its work, that copy goes on. */
+  #remain(machine: MachineId, at: number, index: number): void {
+    const copy = this.#latest.get(machine) ?? { unit: this.name, machine, from: at, index }
+    if (!this.#latest.has(machine)) this.copies.push(copy)
+    for (const [key, other] of this.#running) if (other === copy) this.#running.delete(key)
+    delete copy.to
+    delete copy.how
+    this.#latest.set(machine, copy)
+    this.#running.set(processKey(machine, NO_PROCESS), copy)
   }
 
   #settle(machine: MachineId, at: number): void {
@@ -176,6 +204,9 @@ class Life implements UnitLife {
     this.#running.delete(key)
   }
 }
+
+const NO_PROCESS = ''
+const WELL = 'exited with 0'
 
 const processKey = (machine: MachineId, process: string): string => JSON.stringify([machine, process])
 

@@ -88,6 +88,7 @@ function placeOf(
   }
   if (job === undefined || target === undefined) return 'nowhere'
   if (job.targetState !== 'launched') return `on ${target}, does not run`
+  if (life.isDone) return `on ${target}, done`
   const waits = holder !== undefined && holder !== target ? `: ${holder} has not given it back` : ''
   return `scheduled to ${target}, does not run${waits}`
 }

@@ -11,8 +11,10 @@ export function unitsSummary(events: readonly Event[]): string | undefined {
   const lives = unitLives(events)
   if (lives.size === 0) return undefined
   const { last } = registriesOf(events, new Set())
-  const wanted = [...lives.values()].filter(({ name }) => last.jobs.get(name)?.targetState === 'launched')
+  const launched = [...lives.values()].filter(({ name }) => last.jobs.get(name)?.targetState === 'launched')
   const isRunning = ({ copies }: UnitLife): boolean => copies.some(({ to }) => to === undefined)
+  const done = launched.filter((life) => life.isDone && !isRunning(life)).map(({ name }) => name)
+  const wanted = launched.filter((life) => !life.isDone || isRunning(life))
   const idle = wanted.filter((life) => !isRunning(life)).map(({ name }) => name)
   const asked = new Set(wanted)
   const stray = [...lives.values()].filter((life) => isRunning(life) && !asked.has(life))
@@ -21,6 +23,7 @@ export function unitsSummary(events: readonly Event[]): string | undefined {
       ? 'no unit is to run'
       : `${wanted.length - idle.length} of ${count(wanted.length, 'unit')} that ${wanted.length === 1 ? 'is' : 'are'} to run ${wanted.length - idle.length === 1 ? 'does' : 'do'}`,
     ...(idle.length === 0 ? [] : [`${names(idle)} ${idle.length === 1 ? 'does' : 'do'} not`]),
+    ...(done.length === 0 ? [] : [`${names(done)} ${done.length === 1 ? 'is' : 'are'} done`]),
     ...(stray.length === 0
       ? []
       : [`${names(stray.map(({ name }) => name))} still ${stray.length === 1 ? 'runs' : 'run'}`]),
@@ -32,14 +35,14 @@ const NOWHERE = 'nowhere'
 
 /**
  * `m0: web@2.service, agent.service; m1: agent.service; nowhere: big.service`: where copies of them run at the end, as far as
- * a line goes. Units that are to be inactive, or were destroyed, count only where they run. Undefined: there is none.
+ * a line goes. Units that are to be inactive, or are done, or were destroyed, count only where they run. Undefined: there is none.
  */
 export function unitPlaces(events: readonly Event[]): string | undefined {
   const { last } = registriesOf(events, new Set())
   const places = new Map<string, string[]>()
   for (const life of unitLives(events).values()) {
     const on = machinesOf(life)
-    const waits = on.length === 0 && last.jobs.get(life.name)?.targetState === 'launched'
+    const waits = on.length === 0 && !life.isDone && last.jobs.get(life.name)?.targetState === 'launched'
     for (const place of waits ? [NOWHERE] : on) places.set(place, [...(places.get(place) ?? []), life.name])
   }
   if (places.size === 0) return undefined

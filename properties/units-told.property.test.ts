@@ -1,0 +1,62 @@
+// Not every unit that is well has a process: what a run's summary says of timers, mounts and jobs.
+
+import { expect, test } from '@jest/globals'
+import { runTrialNow } from '../src/harness/trial.ts'
+import { reference } from '../src/machine/reference.ts'
+import { QUICK } from '../src/machine/tuning.ts'
+import { presencesOf } from '../src/reporting/presence.ts'
+import { servicesOf, serviceWords } from '../src/reporting/services.ts'
+import { gapsOf } from '../src/reporting/unit-gaps.ts'
+import { unitLives } from '../src/reporting/unit-lives.ts'
+import { unitPlaces, unitsSummary } from '../src/reporting/units-summary.ts'
+import { cluster } from '../src/schedule/arbitrary.ts'
+import { fleetTimes } from '../src/schedule/fleet-arbitrary.ts'
+import type { Step } from '../src/schedule/schedule.ts'
+import { simWorld } from '../src/worlds/sim/sim-world.ts'
+
+const topology = { machines: cluster({ both: 1 }).machines.map((each) => ({ ...each, fleet: { metadata: {} } })) }
+const JOB = '[Service]\nType=oneshot\nExecStart=/usr/bin/sleep 1\n'
+
+function told(unit: string, file: string, more: readonly Step[] = []) {
+  const steps: Step[] = [{ when: { at: 0 }, do: 'start-unit', machine: 'm0', unit, file }, ...more]
+  const schedule = { seatrial: 'schedule', version: 1, seed: 1, topology, tuning: fleetTimes(QUICK), steps } as const
+  const { events, endedAt } = runTrialNow(simWorld, schedule, reference).recording
+  return {
+    summary: unitsSummary(events),
+    where: unitPlaces(events),
+    services: servicesOf(presencesOf(events), endedAt).map(serviceWords),
+    isMissedAtEnd: gapsOf(unitLives(events).get(unit)!, endedAt).some(({ to }) => to === endedAt),
+  }
+}
+
+const WITHOUT_PROCESS = [
+  ['data.mount', '[Mount]\nWhat=/dev/sdb\nWhere=/data\n'],
+  ['web.socket', '[Socket]\nListenStream=80\nAccept=yes\n'],
+  ['setup.service', `${JOB}RemainAfterExit=yes\n`],
+] as const
+
+test.each(WITHOUT_PROCESS)('%s runs for as long as it is active', (unit, file) => {
+  expect(told(unit, file)).toEqual({
+    summary: '1 of 1 unit that is to run does',
+    where: `m0: ${unit}`,
+    services: ['1 of 1 ran all the time'],
+    isMissedAtEnd: false,
+  })
+  const stopped = told(unit, file, [{ when: { at: 3_000 }, do: 'stop-unit', machine: 'm0', unit }])
+  expect(stopped).toMatchObject({ summary: 'no unit is to run', where: undefined })
+})
+
+test('a job that has done its work is not missed', () =>
+  expect(told('job.service', JOB)).toEqual({
+    summary: 'no unit is to run; job.service is done',
+    where: undefined,
+    services: [],
+    isMissedAtEnd: false,
+  }))
+
+test.each([
+  ['a job that fails', '[Service]\nType=oneshot\nExecStart=/bin/false\n'],
+  ['a daemon that ends well', '[Service]\nExecStart=/usr/bin/sleep 1\n'],
+])('%s is', (_, file) =>
+  expect(told('a.service', file)).toMatchObject({ where: 'nowhere: a.service', isMissedAtEnd: true }),
+)
