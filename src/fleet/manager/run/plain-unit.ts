@@ -30,7 +30,9 @@ export class PlainUnit implements UnitRun {
   }
 
   *stop(): Program<void> {
-    if (!this.atRest) yield* this.#enter('inactive')
+    if (this.atRest) return
+    yield* this.#enter('inactive')
+    yield* this.#around.rested()
   }
 
   *reconsider(): Program<void> {

@@ -1,7 +1,7 @@
 // What is promised of units that are no services: most of them start one.
 
 import { expect } from '@jest/globals'
-import { BRIEFLY, promise, service, SLEEPS, type UnitMachine } from './bench.ts'
+import { BRIEFLY, promise, service, SLEEPS, unit, type UnitMachine } from './bench.ts'
 
 const timer = (...lines: readonly string[]): string => ['[Timer]', 'AccuracySec=1ms', ...lines, ''].join('\n')
 
@@ -64,5 +64,15 @@ export function otherTypePromises(machine: () => UnitMachine): void {
     expect(on.unit(a)?.alive).toBe(false)
     await on.stop(a)
     await on.reaches(a, 'inactive/dead')
+  })
+
+  promise('one that is unloaded goes, also where its stop has to wait for that of a service', machine, async (on) => {
+    const [a, b] = [on.name('a.target'), on.name('b.service')]
+    await on.put({ [a]: '[Unit]\nDescription=a\n', [b]: unit([`After=${a}`], SLEEPS, `ExecStop=${BRIEFLY}`) })
+    for (const name of [a, b]) await on.start(name)
+    await on.reaches(b, 'active/running')
+    await on.stop(b)
+    await on.unload(a)
+    await on.reaches(a, 'gone')
   })
 }
