@@ -36,3 +36,9 @@ test('one that has run, and that its timer starts again, is not waited for', () 
   expect(pendingWork(again(running()))).toBe('db.service is activating on m0')
   expect(pendingWork(again(timer.shows('db.timer', 'm0', 'active', 'waiting')))).toBeUndefined()
 })
+
+test('of a process that is left, it is said where its own file has systemd leave it', () => {
+  const left = (text: string) => pendingWork(running(text).set(DB, 'loaded').load(DB, 'm0'))
+  expect(left(PLAIN)).toBe('a process of db.service still runs on m0')
+  expect(left(`${PLAIN}KillMode=none\n`)).toMatch(/on m0 \(with KillMode=none, /)
+})

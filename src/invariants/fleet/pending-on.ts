@@ -31,7 +31,7 @@ export function* pendingOn(known: KnownOfUnits, id: MachineId): Generator<string
   const mayRun = (name: string): boolean => units.get(name)?.targetState === 'launched' || called.has(name)
   for (const { unit: name, hash } of processes.on(id)) {
     if (unknown.includes(name) || (mayRun(name) && units.get(name)?.unit.hash === hash)) continue
-    yield `a process of ${name}${mayRun(name) ? ', from another file,' : ''} still runs on ${id}`
+    yield `a process of ${name}${mayRun(name) ? ', from another file,' : ''} still runs on ${id}${leftBy(snapshot, name)}`
   }
   for (const wanted of units.values()) {
     const { name } = wanted.unit
@@ -49,6 +49,12 @@ export function* pendingOn(known: KnownOfUnits, id: MachineId): Generator<string
   for (const name of shown?.keys() ?? []) {
     if (!units.has(name) && !unknown.includes(name)) yield `${name} is still loaded on ${id}`
   }
+}
+
+/** Where the unit's own file has systemd leave its process alive, the reader should not look for the reason in the platform. */
+function leftBy({ jobs }: Snapshot, unit: string): string {
+  const mode = jobs.get(unit)?.unit?.options.findLast(({ name }) => name === 'KillMode')
+  return mode?.value === 'none' ? ' (with KillMode=none, only ExecStop= would have ended it)' : ''
 }
 
 /** Units of the machine whose target state cannot be read, as loaded ones: systemd starts them for others, and others for them. */

@@ -18,8 +18,8 @@ export class UnitProcesses {
   readonly #answers = new WeakMap<Up, boolean>()
   /** Units that hold a claim. */
   readonly #claimed = new Set<string>()
-  /** By unit, the ids of the machines on which it has run, or could not be started, since it was to be started there. */
-  readonly #tried = new Map<string, Set<MachineId>>()
+  /** By unit and id, the machines on which it has run, or could not be started, since it was to be started there. */
+  readonly #tried = new Map<string, Map<MachineId, Set<MachineId>>>()
   /** Units that a machine's fence killed, and that nobody has tried to start there since. */
   readonly #fenced = new Map<MachineId, Set<string>>()
   /** Units whose target state is not launched. */
@@ -42,7 +42,7 @@ export class UnitProcesses {
         const machines = this.#running.get(id) ?? new Map<MachineId, Map<string, Up>>()
         const here = machines.get(event.machine) ?? new Map<string, Up>()
         this.#running.set(id, machines.set(event.machine, here.set(event.process, event)))
-        this.#hasTried(event.unit, id)
+        this.#hasTried(event.unit, event.machine)
         return true
       }
       case 'unit.answers':
@@ -55,8 +55,9 @@ export class UnitProcesses {
         return this.#running.get(this.#idOf(event.machine))?.get(event.machine)?.delete(event.process) === true
       case 'machine.off': {
         const id = this.#idOf(event.machine)
+        if (id !== undefined) for (const ids of this.#tried.values()) ids.get(id)?.delete(event.machine)
         if (id !== undefined && this.#has(id, event.machine)) {
-          for (const ids of [...this.#tried.values(), ...this.#stopped.values()]) ids.delete(id)
+          for (const ids of this.#stopped.values()) ids.delete(id)
           this.#fenced.delete(id)
         }
         return this.#running.get(id)?.delete(event.machine) === true
@@ -66,7 +67,7 @@ export class UnitProcesses {
         this.#fenced.set(event.machine, new Set(event.units))
         return true
       case 'unit.failed':
-        this.#hasTried(event.unit, this.#idOf(event.machine), event.result === KILLED)
+        this.#hasTried(event.unit, event.machine, event.result === KILLED)
         return true
       case 'unit.state':
         this.#shown(event)
@@ -88,8 +89,8 @@ export class UnitProcesses {
 
   #shown(state: EventOf<'unit.state'>): void {
     const { unit, machine: id, load, active } = state
-    if (load === 'not-found') this.#tried.get(unit)?.delete(id)
-    else if (active === 'failed') this.#hasTried(unit, id, true)
+    if (load === 'not-found') this.#tried.get(unit)?.get(id)?.delete(toldBy(state))
+    else if (active === 'failed') this.#hasTried(unit, toldBy(state), true, id)
     else if (isStarting(state))
       this.#fenced.get(id)?.delete(unit) // it is started again, come what may
     else if (active === 'deactivating' && this.#recalled.has(unit) && this.runs(id, unit)) {
@@ -114,7 +115,7 @@ export class UnitProcesses {
     }
     if (this.#claimed.has(unit)) return []
     this.#claimed.add(unit)
-    const tried = this.#tried.get(unit) ?? []
+    const tried = this.#tried.get(unit)?.keys() ?? []
     this.#tried.delete(unit)
     return tried
   }
@@ -139,7 +140,7 @@ export class UnitProcesses {
 
   /** Since it was loaded there, and since the machine got the right to run it. */
   hasRun(id: MachineId, unit: string): boolean {
-    return this.#tried.get(unit)?.has(id) === true
+    return (this.#tried.get(unit)?.get(id)?.size ?? 0) > 0
   }
 
   /** Whether the machine's fence killed it, and nobody has tried to start it there since. */
@@ -153,9 +154,10 @@ export class UnitProcesses {
   }
 
   /** @param mayBeFence it may have been the fence that ended it, and not a try to start it */
-  #hasTried(unit: string, id: MachineId | undefined, mayBeFence = false): void {
+  #hasTried(unit: string, machine: MachineId, mayBeFence = false, id = this.#idOf(machine)): void {
     if (id === undefined) return
-    this.#tried.set(unit, (this.#tried.get(unit) ?? new Set()).add(id))
+    const ids = this.#tried.get(unit) ?? new Map<MachineId, Set<MachineId>>()
+    this.#tried.set(unit, ids.set(id, (ids.get(id) ?? new Set<MachineId>()).add(machine)))
     if (mayBeFence) return
     this.#fenced.get(id)?.delete(unit)
     this.#stopped.get(unit)?.delete(id)

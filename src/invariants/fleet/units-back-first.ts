@@ -47,17 +47,21 @@ interface Boot {
   readonly good: EventOf<'boot.good'>
   readonly began: number
   /** The units that the machine has started in this boot, or could not start. */
-  readonly tried: ReadonlySet<string>
+  readonly tried: Set<string>
+  /** Those whose start has begun; true: it was ended before it came to anything. */
+  readonly begun: Map<string, boolean>
 }
 
 function* bootsOf(view: View): Generator<Boot> {
-  const boots = new Map<MachineId, { readonly began: number; readonly tried: Set<string> }>()
+  const boots = new Map<MachineId, Omit<Boot, 'good'>>()
   for (const event of eventsAmong(view, 'boot.started', 'unit.up', 'unit.task-failed', 'unit.state', 'boot.good')) {
     const boot = boots.get(event.kind === 'unit.state' ? toldBy(event) : event.machine)
-    if (event.kind === 'boot.started') boots.set(event.machine, { began: event.at, tried: new Set() })
+    if (event.kind === 'boot.started') boots.set(event.machine, { began: event.at, tried: new Set(), begun: new Map() })
     else if (event.kind === 'boot.good') {
       if (boot) yield { good: event, ...boot }
     } else if (event.kind !== 'unit.state' || isTried(event)) boot?.tried.add(event.unit)
+    else if (event.active === 'activating' || boot?.begun.has(event.unit))
+      boot?.begun.set(event.unit, event.active === 'inactive')
   }
 }
 
@@ -66,13 +70,14 @@ const isTried = ({ load, active, sub }: EventOf<'unit.state'>): boolean =>
   load !== 'loaded' || sub === 'auto-restart' || (active !== 'inactive' && active !== 'activating')
 
 /** A unit that was to run there all through the boot, and needs no other that was not to be there. */
-function notStartedIn(view: View, { good, began, tried }: Boot): Missing | undefined {
+function notStartedIn(view: View, { good, began, tried, begun }: Boot): Missing | undefined {
   const id = fleetIdOf(view, good.machine)
   const jobs = registryAsOf(view, began)?.jobs
   if (id === undefined || jobs === undefined || sharesId(view, good.machine)) return undefined
   for (const { unit: name } of placedOn(view, id).between(0, good.at)) {
     const unit = toRunOn(id, jobs.get(name))
     if (!unit || tried.has(name)) continue
+    if (begun.get(name) === true && tiesOf(unit).follows.length > 0) continue // it was stopped with the one that it follows
     const during = registryDuring(view, began, good.at)
     if (during.every(({ jobs: then }) => toRunOn(id, then.get(name))?.hash === unit.hash && hasAllOn(id, unit, then)))
       return { says: `${name}, which is to run there, had not been started`, events: [] }
