@@ -31,7 +31,7 @@ export function* clusterReadiness(parts: FleetParts): Program<Readiness> {
   const placed = [...snapshot.jobs.values()].filter((job) => isToRun(job, snapshot, desired))
   if (placed.length === 0) return here
   if (!placed.every(({ name, target }) => snapshot.claims.get(name) === target)) return 'away'
-  return together([here, yield* readinessOfAll(placed)])
+  return together([here, yield* readinessOfAll(placed, snapshot)])
 }
 
 /** It has a machine, and what it needs there. No agent loads a unit whose target state cannot be read. */
@@ -53,11 +53,18 @@ function isToRun(
 }
 
 /** By what their machines say of them. */
-function* readinessOfAll(placed: readonly Job[]): Program<Readiness> {
+function* readinessOfAll(placed: readonly Job[], { jobs }: Snapshot): Program<Readiness> {
   const read = yield* readStates({})
   if (read.kind !== 'ok') return 'away'
   const shown = new Map(read.value.states.map((state) => [`${state.unit} ${state.machine}`, state]))
-  const said = together(placed.map((job) => readinessThere(job, shown.get(`${job.name} ${job.target}`))))
+  const needsUnusable = ({ unit, target }: Job): boolean =>
+    unit !== undefined &&
+    lacksUnit(unit, (name) => {
+      const [other, state] = [jobs.get(name)?.unit, shown.get(`${name} ${target}`)]
+      return state && state.hash === other?.hash && isRefused(state) ? undefined : other
+    })
+  const startable = placed.filter((job) => !needsUnusable(job))
+  const said = together(startable.map((job) => readinessThere(job, shown.get(`${job.name} ${job.target}`))))
   if (said !== 'back') return said
   const running = placed.filter(({ name, target }) => shown.get(`${name} ${target}`)?.sub === 'running')
   return yield* readinessSinceClaims(running, read.value.kvs)

@@ -5,6 +5,7 @@ import type { ManagedUnit } from '../manager/manager.ts'
 import { decide } from '../placement/decide.ts'
 import { desiredOn, type DesiredUnit } from '../placement/desired.ts'
 import { lacksUnit } from '../placement/ties.ts'
+import type { Unit } from '../unit.ts'
 
 /**
  * How far the desired units have come. `away`: one is not scheduled or not started yet. `silent`: all of them run, but one
@@ -18,7 +19,7 @@ export const together = (each: readonly Readiness[]): Readiness =>
 
 /**
  * The machine is present, no unit waits to be given to a machine that can take it, and everything that is to be here has
- * come as far as it will: one that has failed counts too, or that needs a unit of another machine, for waiting does not mend it.
+ * come as far as it will: one that has failed counts too, or that needs a unit of another machine or one that cannot be used, for waiting does not mend it.
  */
 export function readinessOf({ cache, config, session, manager }: FleetParts): Readiness {
   const { snapshot } = cache
@@ -27,9 +28,13 @@ export function readinessOf({ cache, config, session, manager }: FleetParts): Re
   if (decide(snapshot).commands.some(({ kind }) => kind === 'schedule')) return 'away'
   const here = new Map(manager.units().map((unit) => [unit.name, unit]))
   const { units } = desiredOn(snapshot, config.machine)
+  const usable = (name: string): Unit | undefined => {
+    const [unit, managed] = [units.get(name)?.unit, here.get(name)]
+    return managed && managed.hash === unit?.hash && isRefused(managed.state) ? undefined : unit
+  }
   return together(
     [...units].map(([name, desired]) =>
-      lacksUnit(desired.unit, (other) => units.get(other)?.unit) ? 'back' : readinessHere(desired, here.get(name)),
+      lacksUnit(desired.unit, usable) ? 'back' : readinessHere(desired, here.get(name)),
     ),
   )
 }

@@ -60,3 +60,5 @@ export function registeredAt(view: View, id: MachineId, until: number): number |
   const joined = joinedOf(view, id).lastUntil(until)?.at
   return joined && (putsOf(view, presenceKey(id)).lastUntil(joined + CLOCK_SLACK_MS)?.at ?? joined)
 }
+
+export const failedOn = timelinesOf('unit.failed', placeByFleetId)

@@ -4,8 +4,9 @@ import { claimsOf } from '../../fleet/placement/claims-of.ts'
 import { desiredOn, type DesiredUnit } from '../../fleet/placement/desired.ts'
 import type { Snapshot } from '../../fleet/snapshot.ts'
 import type { EventOf, MachineId } from '../../history/event.ts'
+import { conditionOf } from '../rules/conditions.ts'
 import { hasAllItNeeds, onCall, tiesOf } from '../rules/ties.ts'
-import { isStarting, isStartingOrStopping } from './shown-units.ts'
+import { isStarting, isStartingOrStopping, isUnusable } from './shown-units.ts'
 import type { UnitProcesses } from './unit-processes.ts'
 import type { UnitRecords } from './unit-records.ts'
 
@@ -35,7 +36,9 @@ export function* pendingOn(known: KnownOfUnits, id: MachineId): Generator<string
   }
   for (const wanted of units.values()) {
     const { name } = wanted.unit
-    const lacks = !hasAllItNeeds(wanted.unit, (other) => units.get(other)?.unit)
+    const lacks = !hasAllItNeeds(wanted.unit, (other) =>
+      isUnusable(shown?.get(other)) ? undefined : units.get(other)?.unit,
+    )
     const why = pendingFor(known, wanted, id, shown?.get(name), {
       isCalled: called.has(name) || timed.has(name),
       lacks,
@@ -72,7 +75,7 @@ function* unreadableOn(
 interface Circumstances {
   /** systemd starts it for another unit. */
   readonly isCalled: boolean
-  /** A unit that it needs is not there. */
+  /** A unit that it needs is not there, or cannot be used. */
   readonly lacks: boolean
   /** One that is started with it is still starting. Meanwhile it is shown as it was before, also as failed. */
   readonly mayWait: boolean
@@ -95,8 +98,9 @@ function pendingFor(
   if (!name.endsWith('.service')) return undefined // only services have main processes
   if (lacks) return undefined // systemd starts it only where the others are
   if (mayWait && isAtRest(state) && records.of(id, name)?.early === true) return `${name} waits for its start on ${id}`
+  if (isAtRest(state) && hasHadItsTurn(records, state) && conditionOf(unit) !== undefined) return undefined
   if (isAtRest(state) && processes.isFenced(id, name)) return `${name} was killed on ${id}, and not started again`
-  if (!REFUSED.has(state.load) && isAtRest(state) && !wasRefused(records, state)) {
+  if (!isUnusable(state) && isAtRest(state) && !wasRefused(records, state)) {
     const isFollower = tiesOf(unit).follows.length > 0
     // one that follows another may have been stopped with that before it had a main process
     if (!processes.hasRun(id, name) && !(isFollower && hasHadItsTurn(records, state)))
@@ -119,9 +123,6 @@ function hasHadItsTurn(records: UnitRecords, { machine, unit }: Shown): boolean 
   const record = records.of(machine, unit)
   return record?.launched === true && record.early !== true
 }
-
-/** systemd does not start a unit whose file it cannot use. */
-const REFUSED: ReadonlySet<string> = new Set(['bad-setting', 'error'])
 
 const isAtRest = ({ active }: Shown): boolean => active === 'inactive' || active === 'failed'
 

@@ -47,3 +47,7 @@ export const isStarting = (state: Shown | undefined): boolean =>
   state?.active === 'activating' && state.sub !== 'auto-restart'
 
 export const isStartingOrStopping = (state: Shown): boolean => state.active === 'deactivating' || isStarting(state)
+
+/** systemd does not start a unit whose file it cannot use, nor one that needs it. */
+export const isUnusable = (state: EventOf<'unit.state'> | undefined): boolean =>
+  state?.load === 'bad-setting' || state?.load === 'error'

@@ -16,6 +16,7 @@ import type { RegistryVersion } from './registry-version.ts'
 import { canAnswer, servingOf } from './serving.ts'
 import { Spans } from '../history/spans.ts'
 import type { Reboot, View } from '../history/view.ts'
+import { conditionOf } from '../rules/conditions.ts'
 import { isSilent, whyNotRun } from './why-not-run.ts'
 
 /** How long systemd lets a start take, unless the unit file says otherwise (DefaultTimeoutStartSec). */
@@ -98,12 +99,19 @@ function* refused(view: View): Generator<string> {
 function whatIsMissing(view: View, { name, unit, since }: Started): readonly string[] {
   if (nameInfo(name)?.kind === 'template') return [`${name} is a template: only its instances run`]
   const from = steadyFrom(view, unit)
-  if (from === undefined) return hadItsTime(view, name) ? [`${name} ${whyNotRun(view, name)}`] : []
+  if (from === undefined) return hadItsTime(view, name) ? [`${name} ${whyNotRun(view, name)}${unmet(view, unit)}`] : []
   const disturbed = firstDisturbance(view)
   if (disturbed - since < START_MS || from <= disturbed || !couldRun(view, name, disturbed)) return []
   return [
     `${name} ran and answered only from ${clock(from)} on, after the first reboot or fault at ${clock(disturbed)}`,
   ]
+}
+
+function unmet(view: View, unit: Unit): string {
+  const condition = conditionOf(unit)
+  const wasPassedOver =
+    condition !== undefined && !hasFailed(view, unit.name, 0, Infinity) && !activeTimesOf(view).has(unit.name)
+  return wasPassedOver ? `, perhaps for its ${condition}` : ''
 }
 
 /** Whether the unit had its chance: it was to run until the end, until it failed, or for as long as a start may take. */

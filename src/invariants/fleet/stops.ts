@@ -7,7 +7,7 @@ import { eventsOf } from '../history/kinds.ts'
 import { toldBy } from '../history/told-by.ts'
 import type { View } from '../history/view.ts'
 import { tiesOf } from '../rules/ties.ts'
-import { offOf } from './by-subject.ts'
+import { failedOn, offOf, placeOf, statesOn } from './by-subject.ts'
 import { copiesOf, copiesOn, type Copy } from './copies.ts'
 import { isStoppedForAnother } from './for-another.ts'
 import { everyUnitOf, fleetIdOf, sharesId, unitOf } from './registry-history.ts'
@@ -51,10 +51,17 @@ export function* killsIn(view: View): Generator<EventOf<'unit.state'>> {
   }
 }
 
-/** systemd itself ends what has run for long enough, and stops units for the sake of others. */
+/** systemd itself ends what has run for long enough or is too long in starting, and stops units for the sake of others. */
 export const isSystemdsOwn = (view: View, stop: Stop): boolean =>
   unitOf(view, stop.unit, stop.hash)?.options.some(({ name }) => name === 'RuntimeMaxSec') === true ||
+  startTimedOut(view, stop) ||
   isStoppedForAnother(view, stop)
+
+function startTimedOut(view: View, stop: Stop): boolean {
+  const shown = [...statesOn(view, placeOf(stop)).between(stop.up.at - CLOCK_SLACK_MS, stop.at)]
+  if (shown.some(({ active }) => active === 'active')) return false
+  return failedOn(view, placeOf(stop)).firstFrom(stop.at)?.result === 'timeout'
+}
 
 /** What systemd shows while it stops a unit. */
 const STOPS: ReadonlySet<string> = new Set(['stop', 'stop-sigterm'])

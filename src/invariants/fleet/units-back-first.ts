@@ -5,15 +5,18 @@ import type { EventOf, MachineId } from '../../history/event.ts'
 import { hasFleet } from '../../machine/topology.ts'
 import { clock } from '../history/clock.ts'
 import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
-import { eventsAmong } from '../history/kinds.ts'
+import { eventsAmong, eventsOf } from '../history/kinds.ts'
+import { memoised } from '../history/memo.ts'
 import { toldBy } from '../history/told-by.ts'
 import type { View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
+import { conditionOf } from '../rules/conditions.ts'
 import { hasAllItNeeds, tiesOf } from '../rules/ties.ts'
-import { type OfUnit, placeByFleetId, placeOf, registeredAt, statesOn, timelinesOf } from './by-subject.ts'
+import { failedOn, type OfUnit, placeByFleetId, placeOf, registeredAt, statesOn, timelinesOf } from './by-subject.ts'
 import { copiesAt } from './copies.ts'
 import { hasPlaceFor, isPlain, isToHavePlace } from './places.ts'
 import { fleetIdOf, registryAsOf, registryDuring, sharesId } from './registry-history.ts'
+import { isUnusable } from './shown-units.ts'
 import { saysSilent } from './why-not-run.ts'
 
 /**
@@ -54,7 +57,8 @@ interface Boot {
 
 function* bootsOf(view: View): Generator<Boot> {
   const boots = new Map<MachineId, Omit<Boot, 'good'>>()
-  for (const event of eventsAmong(view, 'boot.started', 'unit.up', 'unit.task-failed', 'unit.state', 'boot.good')) {
+  const tries = ['unit.up', 'unit.failed', 'unit.task-failed', 'unit.state'] as const
+  for (const event of eventsAmong(view, 'boot.started', ...tries, 'boot.good')) {
     const boot = boots.get(event.kind === 'unit.state' ? toldBy(event) : event.machine)
     if (event.kind === 'boot.started') boots.set(event.machine, { began: event.at, tried: new Set(), begun: new Map() })
     else if (event.kind === 'boot.good') {
@@ -79,7 +83,11 @@ function notStartedIn(view: View, { good, began, tried, begun }: Boot): Missing 
     if (!unit || tried.has(name)) continue
     if (begun.get(name) === true && tiesOf(unit).follows.length > 0) continue // it was stopped with the one that it follows
     const during = registryDuring(view, began, good.at)
-    if (during.every(({ jobs: then }) => toRunOn(id, then.get(name))?.hash === unit.hash && hasAllOn(id, unit, then)))
+    if (
+      during.every(
+        ({ jobs: then }) => toRunOn(id, then.get(name))?.hash === unit.hash && hasAllOn(view, id, unit, then),
+      )
+    )
       return { says: `${name}, which is to run there, had not been started`, events: [] }
   }
   return undefined
@@ -126,7 +134,10 @@ function notServing(view: View, { up, id, from, until, during }: Absence): strin
     const unit = toRunOn(to, registry.jobs.get(up.unit))
     const isClaimed = to === id || registry.claims.get(up.unit) === to
     return (
-      isClaimed && unit?.hash === up.hash && hasAllOn(to, unit, registry.jobs) && !startsUnreadable(unit, registry.jobs)
+      isClaimed &&
+      unit?.hash === up.hash &&
+      hasAllOn(view, to, unit, registry.jobs) &&
+      !startsUnreadable(unit, registry.jobs)
     )
   })
   if (!isToRunThere) return undefined
@@ -155,6 +166,7 @@ function hasComeUp(view: View, place: OfUnit, from: number, until: number): bool
   const [name, at] = [placeOf(place), until + CLOCK_SLACK_MS]
   return (
     upOn(view, name).hasBetween(from, at) ||
+    failedOn(view, name).hasBetween(from, at) ||
     taskFailedOn(view, name).hasBetween(from, at) ||
     [...statesOn(view, name).between(from, at)].some(isTried)
   )
@@ -167,15 +179,28 @@ const taskFailedOn = timelinesOf('unit.task-failed', placeOf)
 /** By the machine's id in the registry. */
 const placedOn = timelinesOf('unit.placed', ({ machine }) => machine)
 
-const toRunOn = (id: MachineId, job: Job | undefined): Unit | undefined =>
-  job && isToHavePlace(job) && job.target === id && job.targetState === 'launched' ? job.unit : undefined
+/** Of one with a condition nobody can say that it is. */
+function toRunOn(id: MachineId, job: Job | undefined): Unit | undefined {
+  if (!job || !isToHavePlace(job) || job.target !== id || job.targetState !== 'launched') return undefined
+  return conditionOf(job.unit) === undefined ? job.unit : undefined
+}
 
-/** All that it needs is to be there. A unit that is unloaded keeps its machine until an engine takes it away. */
-const hasAllOn = (id: MachineId, unit: Unit, jobs: Snapshot['jobs']): boolean =>
+/** All that it needs is to be there, and can be used. A unit that is unloaded keeps its machine until an engine takes it away. */
+const hasAllOn = (view: View, id: MachineId, unit: Unit, jobs: Snapshot['jobs']): boolean =>
   hasAllItNeeds(unit, (name) => {
     const { unit: other, target, targetState = 'inactive' } = jobs.get(name) ?? {}
-    return target === id && targetState !== 'inactive' ? other : undefined
+    const isThere = other !== undefined && target === id && targetState !== 'inactive'
+    return isThere && !unusableFiles(view).has(`${name} ${other.hash}`) ? other : undefined
   })
+
+const unusableFiles = memoised(
+  (view): ReadonlySet<string> =>
+    new Set(
+      eventsOf(view, 'unit.state')
+        .filter(isUnusable)
+        .map(({ unit, hash }) => `${unit} ${hash}`),
+    ),
+)
 
 /** Also in turn. Its start may wait for a unit that is left as it is, so no other machine can wait for it. */
 function startsUnreadable(unit: Unit, jobs: Snapshot['jobs']): boolean {
