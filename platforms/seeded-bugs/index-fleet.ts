@@ -134,7 +134,7 @@ export const seededFleet: readonly SeededBug[] = [
     caughtBy: 'started-with-reason',
     seenIn: 'this reference: a job that outlived a crash of the daemon ran a second time',
     withinRuns: 5_000,
-    atMostSteps: 4, // three do; one only keeps the trial going, and shrinking cannot always exchange that
+    atMostSteps: 2,
   }),
   ofFleet({
     platform: metadataReplaced,
