@@ -3,7 +3,7 @@
 
 import type { Job, Snapshot } from '../../fleet/snapshot.ts'
 import type { MachineId } from '../../history/event.ts'
-import { placeByFleetId, placeOf, statesOn, timelinesOf } from './by-subject.ts'
+import { failedOn, placeByFleetId, placeOf, statesOn, timelinesOf } from './by-subject.ts'
 import { fleetAtEnd } from './fleet-at-end.ts'
 import { cameToRest, type Settling } from '../history/settling.ts'
 import type { View } from '../history/view.ts'
@@ -52,7 +52,7 @@ function heldBack(view: View, registry: Snapshot): string | undefined {
       const [before, last] = [...statesOn(view, place).between(0, Infinity)].slice(-2)
       if (before?.active !== 'inactive' || last?.active !== 'failed' || sharesId(view, machine)) continue
       const since = before.at - view.tuning.callTimeoutMs
-      if ([upsOn, failuresOn].some((told) => told(view, place).hasBetween(since, Infinity))) continue
+      if ([upsOn, failedOn].some((told) => told(view, place).hasBetween(since, Infinity))) continue
       if (!fleetAtEnd(view).shows(machine, unit)) continue
       return `${unit} is shown as failed on ${machine}, where it was never let run`
     }
@@ -61,7 +61,6 @@ function heldBack(view: View, registry: Snapshot): string | undefined {
 }
 
 const upsOn = timelinesOf('unit.up', placeByFleetId)
-const failuresOn = timelinesOf('unit.failed', placeByFleetId)
 
 const placesOf = ({ unit, target }: Job, { machines }: Snapshot): readonly MachineId[] =>
   unit?.requirements.global ? [...machines.keys()] : target === undefined ? [] : [target]
