@@ -1,12 +1,13 @@
 // A program that is going to end by itself looks like one that runs for ever, and the cluster as if it were at rest. Where the schedule
 // says that one ends, the run has to see that once, or else it would tell of a unit that "ran all the time".
 
-import { parseTimeSpan } from '../fleet/manager/read/time-span.ts'
+import { Settings } from '../fleet/manager/read/settings.ts'
 import { kindOfUnit } from '../fleet/unit-file/names.ts'
 import type { Event, EventOf } from '../history/event.ts'
 import { behaviourOf } from '../machine/app.ts'
 import { type AppSpecs, namesOfImage, specOf } from '../machine/app-spec.ts'
 import type { Schedule } from '../schedule/schedule.ts'
+import { broughtFile } from './expected.ts'
 
 export class OwnEnds {
   readonly #apps: AppSpecs
@@ -48,12 +49,11 @@ export class OwnEnds {
 
 /** Undefined: nothing says that it ends. */
 function runsMs(unit: string, file: string, apps: AppSpecs): number | undefined {
-  const own = programMs(unit, lastValue(file, /^\s*ExecStart\s*=((?:.*\\\r?\n)*.*)/gm), apps)
-  const ms = Math.min(own ?? Infinity, parseTimeSpan(lastValue(file, /^\s*RuntimeMaxSec\s*=(.*)/gm)) || Infinity)
+  const settings = new Settings(broughtFile(unit, file).read()?.options ?? [])
+  const own = programMs(unit, settings.last('Service', ['ExecStart'], (command) => command) ?? '', apps)
+  const ms = Math.min(own ?? Infinity, settings.span('Service', 'RuntimeMaxSec') || Infinity)
   return ms === Infinity ? undefined : ms
 }
-
-const lastValue = (file: string, option: RegExp): string => [...file.matchAll(option)].at(-1)?.[1]?.trim() ?? ''
 
 /**
  * Any word of the command may be the program or its image, behind `docker run` or a shell: to
