@@ -10,13 +10,11 @@ import {
   FLEETLOCK_LISTEN_PORT,
   FLEETLOCK_PROXY_PORT,
   type FleetLockPodConfig,
-  NIC_API_PORT,
   type WitnessPodConfig,
 } from '../in-container/config.ts'
 import type { LinkProxy } from '../machines/links.ts'
 import type { Plan } from '../provisioning/machine-options.ts'
-import { allOf, startedAt } from '../provisioning/pods.ts'
-import { createProxies, createServerProxy } from '../provisioning/proxies.ts'
+import { allOf, startServerNic } from '../provisioning/pods.ts'
 import { inServerPod, ofMachine, serverConfig, serverNicOptions } from '../provisioning/server-options.ts'
 import { createTheirs } from '../theirs/program.ts'
 import type { TheirFleetLock } from './theirs.ts'
@@ -35,21 +33,10 @@ export interface LockServerPod {
 
 /** Its proxies are ready, and nothing else is started yet. */
 export async function createLockServerPod(docker: Dockerode, plan: Plan): Promise<LockServerPod> {
-  const { topology, programs } = plan
   const nic = await docker.createContainer(serverNicOptions(plan, FLEETLOCK_HOST, [FLEETLOCK_PROXY_PORT]))
-  const started = async (): Promise<Pick<LockServerPod, 'url' | 'proxy' | 'links'>> => {
-    const url = await startedAt(nic, FLEETLOCK_HOST, plan)
-    const api = url(NIC_API_PORT)
-    const links = await createProxies(api, topology, { id: FLEETLOCK_HOST, roles: [] })
-    return {
-      url,
-      links,
-      proxy: await createServerProxy(api, FLEETLOCK_HOST, FLEETLOCK_PROXY_PORT, FLEETLOCK_LISTEN_PORT),
-    }
-  }
-  const program = programs?.fleetlock
+  const program = plan.programs?.fleetlock
   const [network, server, witness] = await allOf([
-    started(),
+    startServerNic(nic, plan, FLEETLOCK_HOST, FLEETLOCK_PROXY_PORT, FLEETLOCK_LISTEN_PORT),
     program
       ? createTheirs(docker, program, inServerPod(plan, FLEETLOCK_HOST, 'os'), plan.images.machine)
       : docker.createContainer(ownOptions(plan)),

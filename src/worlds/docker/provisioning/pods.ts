@@ -5,10 +5,11 @@ import type Dockerode from 'dockerode'
 import type { MachineId } from '../../../history/event.ts'
 import type { Proxy } from 'toxiproxy-node-client'
 import { type MachineSpec, UPDATES_HOST } from '../../../machine/topology.ts'
+import type { ServerHost } from '../../world.ts'
 import type { LinkProxy } from '../machines/links.ts'
 import { oneLine } from '../engine/errors.ts'
 import { LOOPBACK, PortsOutOfReach, urlOf } from '../engine/port-host.ts'
-import { NIC_API_PORT, UPDATES_DIRECT_PORT, UPDATES_PROXY_PORT } from '../in-container/config.ts'
+import { NIC_API_PORT, UPDATES_DIRECT_PORT, UPDATES_LISTEN_PORT, UPDATES_PROXY_PORT } from '../in-container/config.ts'
 import { Disk } from './disk.ts'
 import { replaceMember } from './replace-member.ts'
 import {
@@ -23,7 +24,7 @@ import {
   slotsVolume,
   volumeName,
 } from './machine-options.ts'
-import { createProxies, createUpdatesProxy } from './proxies.ts'
+import { createProxies, createServerProxy } from './proxies.ts'
 import { createTheirs } from '../theirs/program.ts'
 import type { TheirUpdates } from '../updates/theirs.ts'
 import { inServerPod, serverNicOptions, updatesOptions } from './server-options.ts'
@@ -97,25 +98,31 @@ export async function createUpdatesPod(docker: Dockerode, plan: Plan): Promise<U
   const nic = await docker.createContainer(
     serverNicOptions(plan, UPDATES_HOST, [UPDATES_PROXY_PORT, UPDATES_DIRECT_PORT]),
   )
-  const started = async (): Promise<Pick<UpdatesPod, 'url' | 'proxy' | 'links'>> => {
-    const url = await startedAt(nic, UPDATES_HOST, plan)
-    const api = url(NIC_API_PORT)
-    const links = await createProxies(api, plan.topology, { id: UPDATES_HOST, roles: [] })
-    return { url, links, proxy: await createUpdatesProxy(api) }
-  }
   const program = plan.programs?.updates
   const [network, server, container] = await allOf([
-    started(),
+    startServerNic(nic, plan, UPDATES_HOST, UPDATES_PROXY_PORT, UPDATES_LISTEN_PORT),
     docker.createContainer(updatesOptions(plan)),
     program && createTheirs(docker, program, inServerPod(plan, UPDATES_HOST, 'os'), plan.images.machine),
   ])
   return { ...network, nic, server, theirs: program && container && { program, container } }
 }
 
+/** With the server's links to the store, and the proxy at `port` through which machines reach it where it `listens`. */
+export async function startServerNic(
+  nic: Dockerode.Container,
+  plan: Plan,
+  host: ServerHost,
+  port: number,
+  listens: number,
+): Promise<Pick<UpdatesPod, 'url' | 'proxy' | 'links'>> {
+  const { url, proxies: links } = await startNic(nic, plan, { id: host, roles: [] })
+  return { url, links, proxy: await createServerProxy(url(NIC_API_PORT), host, port, listens) }
+}
+
 async function startNic(
   nic: Dockerode.Container,
   plan: Plan,
-  spec: MachineSpec,
+  spec: Pick<MachineSpec, 'id' | 'roles'>,
 ): Promise<Pick<Pod, 'url' | 'proxies'>> {
   const url = await startedAt(nic, spec.id, plan)
   return { url, proxies: await createProxies(url(NIC_API_PORT), plan.topology, spec) }

@@ -1,18 +1,11 @@
 // Waits until the Toxiproxy of a nic answers, and creates the machine's proxies in it.
 
 import toxiproxyClient, { type Proxy, type Toxiproxy as ToxiproxyType } from 'toxiproxy-node-client' // CommonJS: no named exports
-import { type MachineSpec, type Topology, UPDATES_HOST } from '../../../machine/topology.ts'
+import { type MachineSpec, type Topology } from '../../../machine/topology.ts'
 import { PortsOutOfReach } from '../engine/port-host.ts'
 import { onceItListens } from '../http/once-it-listens.ts'
 import type { LinkProxy } from '../machines/links.ts'
-import {
-  clientProxyPort,
-  ETCD_CLIENT_PORT,
-  ETCD_PEER_PORT,
-  peerProxyPort,
-  UPDATES_PROXY_PORT,
-  UPDATES_LISTEN_PORT,
-} from '../in-container/config.ts'
+import { clientProxyPort, ETCD_CLIENT_PORT, ETCD_PEER_PORT, peerProxyPort } from '../in-container/config.ts'
 import { isMember, membersIn } from './machine-options.ts'
 
 const { Toxiproxy } = toxiproxyClient
@@ -70,10 +63,6 @@ export async function createProxies(
     return { machine: spec.id, member, kind, proxy }
   })
 }
-
-/** The proxy of the update server, which listens in the same network namespace. */
-export const createUpdatesProxy = (api: string): Promise<Proxy> =>
-  createServerProxy(api, UPDATES_HOST, UPDATES_PROXY_PORT, UPDATES_LISTEN_PORT)
 
 /** The proxy through which machines reach a server that listens in the same network namespace. */
 export async function createServerProxy(api: string, name: string, port: number, listens: number): Promise<Proxy> {
