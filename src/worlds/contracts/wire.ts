@@ -24,9 +24,11 @@ export interface WireBench {
 }
 
 const FAR = 'far'
-/** Long enough for any wire, in milliseconds. */
-const AMPLE_MS = 2_000
+/** Long enough for any wire, also on a host that stands still for a moment. In milliseconds. */
+const AMPLE_MS = 10_000
 const SHORT_MS = 150
+/** By so much a time limit may be overrun. */
+const OVERRUN_MS = 2_000
 
 /**
  * Declares the jest tests of one wire.
@@ -97,7 +99,7 @@ function silences(bench: () => WireBench): void {
     const { outcome, tookMs } = await bench().near.run(timed(request(FAR, 'silent', null, SHORT_MS)))
     expect(outcome.kind).toBe('unknown')
     expect(tookMs).toBeGreaterThanOrEqual(SHORT_MS - 1) // clocks of whole milliseconds
-    expect(tookMs).toBeLessThan(SHORT_MS + AMPLE_MS)
+    expect(tookMs).toBeLessThan(SHORT_MS + OVERRUN_MS)
   })
 
   test('an answer that is too late does no harm, and the next request is answered', async () => {
