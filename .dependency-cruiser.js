@@ -123,7 +123,7 @@ const rooms = [
     room: 'reporting',
     code: [
       ...['history/codec\\.ts', 'schedule/(?:words|schedule|kinds)\\.ts', 'runtime/json\\.ts'],
-      ...['locksmith/semaphore\\.ts', 'machine/topology\\.ts'],
+      ...['locksmith/semaphore\\.ts', 'machine/(?:topology|window)\\.ts'],
       ...['updates/version\\.ts', 'updates/server/(?:keys|instance-codec)\\.ts'],
       ...['updates/rollout/(?:catalogue|catalogue-codec|policy)\\.ts', 'updates/omaha/denial\\.ts'],
       ...['fleet/registry/(?:keys|parse-key|codecs|replay)\\.ts', 'fleet/placement/(?:explain|cluster)\\.ts'],

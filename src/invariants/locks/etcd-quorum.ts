@@ -14,8 +14,11 @@ export const etcdQuorum: Invariant = {
     return each(reboots, (reboot) => {
       const down = underWay(view, reboot).filter((other) => members.includes(other.machine))
       if (members.length - down.length >= majorityOf(members.length)) return undefined
+      const groups = [...new Set(down.map(({ group }) => group || 'the default one'))].toSorted()
+      const apart =
+        groups.length === 1 ? '' : ` Their reboot groups (${groups.join(', ')}) each have a lock of their own.`
       return {
-        says: `Voluntary reboots left ${members.length - down.length} of ${members.length} etcd members, below the majority of ${majorityOf(members.length)}: ${down.map(since).join(' and ')}.`,
+        says: `Voluntary reboots left ${members.length - down.length} of ${members.length} etcd members, below the majority of ${majorityOf(members.length)}: ${down.map(since).join(' and ')}.${apart}`,
         at: reboot.started.at,
         events: down.map((each) => each.started.id),
       }

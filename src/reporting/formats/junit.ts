@@ -3,6 +3,7 @@
 
 import { XMLBuilder } from 'fast-xml-parser'
 import type { InvariantVerdict } from '../../invariants/verdict.ts'
+import { calendarWords } from '../calendar-words.ts'
 import { chosenSteps, gapWords } from '../chosen-steps.ts'
 import { durationsOf, durationWords } from '../durations.ts'
 import { describeEvent } from '../event-words.ts'
@@ -155,9 +156,12 @@ function trouble(result: RunResult, type: string, says: string, violation: Repor
 }
 
 const steps = (result: RunResult): string =>
-  chosenSteps(result, MOST_STEPS)
-    .map((step) => (typeof step === 'number' ? gapWords(step) : `${step.number}. ${printableLine(step.words)}`))
-    .join('\n')
+  [
+    ...calendarWords(result),
+    ...chosenSteps(result, MOST_STEPS).map((step) =>
+      typeof step === 'number' ? gapWords(step) : `${step.number}. ${printableLine(step.words)}`,
+    ),
+  ].join('\n')
 
 const properties = (result: RunResult): Readonly<Record<string, string>> => ({
   verdict: result.judgement.verdict,

@@ -1,6 +1,7 @@
 // For a CI job's summary or a comment on a pull request: what broke, by which promise, through which steps, and the one
 // command that shows it again. What held is a number.
 
+import { calendarWords } from '../calendar-words.ts'
 import { chosenSteps, gapWords } from '../chosen-steps.ts'
 import { durationWords, shrunkWords } from '../durations.ts'
 import { describeEvent } from '../event-words.ts'
@@ -108,6 +109,7 @@ function schedule(result: RunResult): readonly string[] {
   return [
     '### Schedule',
     '',
+    ...calendarWords(result).flatMap((words) => [plain(words), '']),
     ...shown.flatMap((step) =>
       typeof step === 'number'
         ? ['', gapWords(step), ''] // what follows is a list of its own, which begins at its own number

@@ -1,6 +1,7 @@
 // The summary that a terminal shows: what happened, what it was judged by, and how to see it again.
 
 import { createColors } from 'picocolors'
+import { calendarWords } from '../calendar-words.ts'
 import { chosenSteps, gapWords } from '../chosen-steps.ts'
 import { durationWords, shrunkWords } from '../durations.ts'
 import { describeEvent } from '../event-words.ts'
@@ -120,11 +121,12 @@ function judged(result: RunResult, colours: Colours): readonly string[] {
 
 function schedule(result: RunResult, colours: Colours): readonly string[] {
   const most = result.judgement.verdict === 'holds' ? MOST_STEPS.brief : MOST_STEPS.full
-  return chosenSteps(result, most).map((step) =>
+  const steps = chosenSteps(result, most).map((step) =>
     typeof step === 'number'
       ? `      ${gapWords(step)}`
       : `  ${String(step.number).padStart(2)}. ${step.words}  ${colours.dim(outcomeWords(step))}`,
   )
+  return [...calendarWords(result).map((words) => `  ${words}`), ...steps]
 }
 
 /** What ran at the end, and how rollouts ended: a line or two, where machines update themselves. */
