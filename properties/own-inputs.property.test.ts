@@ -26,10 +26,17 @@ test('a hunt knows how long somebody’s machines take, and finds that windows a
   const machines = cluster({ both: 3 }).machines.map((spec, index) => ({
     ...spec,
     strategy: 'reboot' as const,
-    window: { start: `${index + 1}:00`, length: '1h' },
+    window: { start: `${index + 1}:00`, length: '50m' },
   }))
   const tuning = { ...REALISTIC, bootMs: 70 * 60_000, stormMs: 4 * 3_600_000, settleMs: 30 * 3_600_000 }
-  const own = { topology: { machines }, pace: 'realistic', updates: 'never', invariant: 'etcd-quorum' } as const
+  const without = ['operator-reboot', 'set-clock'] as const // these go by no window
+  const own = {
+    topology: { machines },
+    pace: 'realistic',
+    updates: 'never',
+    invariant: 'etcd-quorum',
+    without,
+  } as const
   const found = outcomeOf({ ...own, tuning })
   expect(found).toMatchObject({ kind: 'found', invariant: 'etcd-quorum' })
   expect(found.kind === 'found' && found.minimal.schedule.tuning.bootMs).toBe(tuning.bootMs)

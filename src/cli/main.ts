@@ -109,7 +109,7 @@ async function build(
       new Option(
         '--around <files...>',
         'draw none: look at schedules that are much like these, or like those of these runs',
-      ).conflicts(['every', 'topology', 'units', 'pace', 'updates', 'fleet', 'queue']),
+      ).conflicts(['every', 'topology', 'units', 'pace', 'updates', 'fleet', 'without', 'queue']),
     )
     .option('--shard <index/of>', 'look at this share of the schedules, on one machine of several', shard)
     .addOption(
@@ -128,6 +128,7 @@ async function build(
         .default('sometimes'),
     )
     .option('--invariant <id>', 'look for violations of this one alone')
+    .option('--without <kinds...>', 'draw no steps of these kinds, such as operator-reboot,set-clock')
     .option('--topology <schedule>', "stay with this schedule's machines and their times")
     .addOption(units('drawn steps start, stop, replace and destroy these'))
     .addOption(platform())

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterAll, expect, test } from '@jest/globals'
 import { QUICK, QUICK_FLEET } from '../machine/tuning.ts'
 import { cluster } from '../schedule/arbitrary.ts'
-import { clusterOf, takenFrom } from './topologies.ts'
+import { clusterOf, neverOpen, takenFrom } from './topologies.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'seatrial-topologies-'))
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -37,4 +37,15 @@ test('a unit is taken whichever step brings its file', async () => {
   const file = join(folder, 'submitted.json')
   writeFileSync(file, JSON.stringify({ seatrial: 'schedule', version: 1, seed: 1, ...own, steps }))
   expect((await clusterOf(file)).unitFiles).toEqual([{ name: 'web.service', text }])
+})
+
+test('the day is drawn where windows go by it, and one that is given may leave them shut', () => {
+  const window = { start: 'Sun 2:00', length: '1h' }
+  const topology = { machines: machines.map((machine, index) => (index === 0 ? machine : { ...machine, window })) }
+  expect(takenFrom({ topology, tuning }, undefined)).toMatch(/steps are drawn, and the day of the year$/)
+  expect(neverOpen({ topology, tuning })).toEqual([])
+  expect(neverOpen({ topology, tuning, startsAt: '2026-03-08T01:59:50Z' })).toEqual([])
+  expect(neverOpen({ topology, tuning, startsAt: own.startsAt })).toEqual([
+    'm1 and 1 more may not reboot in a run that begins at 2026-03-10T20:00:00Z: without startsAt, runs begin near the windows',
+  ])
 })

@@ -5,7 +5,7 @@ import type { Setting } from '../machine/setting.ts'
 import { TOPOLOGIES } from '../machine/topologies.ts'
 import { hasFleet, type Topology } from '../machine/topology.ts'
 import { REALISTIC } from '../machine/tuning.ts'
-import { hasHours } from '../machine/window.ts'
+import { hasHours, spansOf, startOf } from '../machine/window.ts'
 import { count } from '../reporting/time-words.ts'
 import type { Pace } from '../schedule/arbitrary.ts'
 import { pacedFor } from '../schedule/own-times.ts'
@@ -51,9 +51,25 @@ export function takenFrom(
     ...(apps === undefined ? [] : ['the apps']),
     ...(unitFiles.length === 0 ? [] : [count(unitFiles.length, 'unit')]),
   ]
-  if (tuning === undefined) return `${kept.join(', ')}; times and steps are drawn`
-  if (pace === undefined) return `${kept.join(', ')} and all times as they are; steps are drawn`
+  const drawn =
+    startsAt === undefined && topology.machines.some(hasHours)
+      ? 'steps are drawn, and the day of the year'
+      : 'steps are drawn'
+  if (tuning === undefined) return `${kept.join(', ')}; times and ${drawn}`
+  if (pace === undefined) return `${kept.join(', ')} and all times as they are; ${drawn}`
   const boots = pacedFor(tuning, REALISTIC).bootMs === tuning.bootMs && pace !== 'quick'
   const but = boots ? `, but for a boot, which takes ${tuning.bootMs / 1000} s` : ''
-  return `${kept.join(', ')} as they are; the times are those of --pace ${pace}${but}; steps are drawn`
+  return `${kept.join(', ')} as they are; the times are those of --pace ${pace}${but}; ${drawn}`
+}
+
+/** That a hunt says nothing of some machines, since its file has every run begin when they may not reboot. None: it does. */
+export function neverOpen({ topology, tuning = REALISTIC, startsAt }: OwnCluster): readonly string[] {
+  if (startsAt === undefined) return []
+  const run = { from: startOf(startsAt), to: startOf(startsAt) + tuning.stormMs + tuning.settleMs }
+  const shut = topology.machines.filter(
+    (spec) => hasHours(spec) && spansOf(spec, run).every(({ from }) => from >= run.to),
+  )
+  if (shut.length === 0) return []
+  const who = shut.length === 1 ? shut[0]?.id : `${shut[0]?.id} and ${shut.length - 1} more`
+  return [`${who} may not reboot in a run that begins at ${startsAt}: without startsAt, runs begin near the windows`]
 }

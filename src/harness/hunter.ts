@@ -89,10 +89,11 @@ export class Hunter {
 
   /** The smallest schedule that breaks the same promise. */
   shrink({ tried }: Hit, invariant: string): Shrunk {
-    const { clock, topology, units, around } = this.#options
+    const { clock, topology, startsAt, units, around } = this.#options
     const began = clock()
     const { schedule, runs } = new Shrinker(tried, invariant, this.#options).shrink({
       keepTopology: (topology ?? around) !== undefined,
+      anyDay: topology !== undefined && startsAt === undefined,
       keepFiles: (units ?? around) !== undefined,
     })
     const shrink = { runs, ms: clock() - began }

@@ -7,6 +7,7 @@ import { replicasAvailable } from '../invariants/fleet/replicas-available.ts'
 import { etcdQuorum } from '../invariants/locks/etcd-quorum.ts'
 import type { Platform } from '../machine/platform.ts'
 import { reference } from '../machine/reference.ts'
+import type { ScheduleOptions } from '../schedule/arbitrary.ts'
 import type { Schedule } from '../schedule/schedule.ts'
 import type { InstantWorld } from '../worlds/world.ts'
 import { fixedDraws } from './draws.ts'
@@ -17,7 +18,7 @@ import { bringsUnit } from './minimise/fleet.ts'
 import { minimise, type Minimised, type MinimiseOptions } from './minimise/minimise.ts'
 import { runTrialNow, type Tried } from './trial.ts'
 
-export interface ShrinkerOptions extends OwnPromises {
+export interface ShrinkerOptions extends OwnPromises, Pick<ScheduleOptions, 'without'> {
   readonly world: InstantWorld
   readonly platform: Platform
   /** The caller's clock, in milliseconds: the harness has none of its own. */
@@ -62,7 +63,7 @@ export class Shrinker {
   }
 
   /** The smallest schedule that breaks the same promise. */
-  shrink(kept: Pick<MinimiseOptions, 'keepTopology' | 'keepFiles'>): Minimised {
+  shrink(kept: Pick<MinimiseOptions, 'keepTopology' | 'anyDay' | 'keepFiles'>): Minimised {
     const { isSmallEnough = () => false } = this.#options
     const fails = (candidate: Schedule): boolean => {
       if (!this.#fails(candidate)) return false
@@ -91,8 +92,9 @@ export class Shrinker {
   }
 
   #fails(candidate: Schedule): boolean {
-    const { world, platform, onTrial } = this.#options
+    const { world, platform, onTrial, without = [] } = this.#options
     const { schedule, recording: own } = this.#find
+    if (candidate.steps.some((step) => without.includes(step.do))) return false
     // without Conflicts= in their files, instances may share a machine and go down together on any platform
     if (this.#invariant === replicasAvailable.id && letsMoreShare(candidate, schedule)) return false
     onTrial?.(candidate)

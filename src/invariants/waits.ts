@@ -60,7 +60,7 @@ function reasonOf(view: View, spec: MachineSpec): Reason | undefined {
   if (goneIn(view).has(spec.id)) return undefined
   if (bootedWell(view, spec.id) === undefined) return toComeUp(view, spec)
   if (strategyOf(spec) === 'off' || pendingReboot(view, spec.id) === undefined) return undefined
-  return forItsWindow(view, spec) ?? forThoseBefore(view, spec) ?? forItsLock(view, spec)
+  return forItsWindow(view, spec) ?? forThoseBefore(view, spec) ?? forItsSoak(view, spec) ?? forItsLock(view, spec)
 }
 
 /** It is down, or its boot has yet to prove itself. */
@@ -100,6 +100,15 @@ function forThoseBefore(view: View, spec: MachineSpec): Reason | undefined {
   if (missing.length === 0) return undefined
   const forGood = missing.some((first) => goneIn(view).has(first))
   return { what: `for ${missing.join(', ')} to run ${next} first`, forGood }
+}
+
+/** It still has the slot of its last reboot, and reboots again only once it has given that back. */
+function forItsSoak(view: View, { id, group, soakMs = 0 }: MachineSpec): Reason | undefined {
+  const endsAt = (bootedWell(view, id) ?? -Infinity) + soakMs
+  const holds = view.versions.get(group)?.at(-1)?.semaphore?.holders.includes(id) === true
+  return holds && endsAt > view.endedAt
+    ? { what: `for its soak time to end at ${clock(endsAt)}`, forGood: false }
+    : undefined
 }
 
 function forItsLock(view: View, { id, group, ...spec }: MachineSpec): Reason | undefined {

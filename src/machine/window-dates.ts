@@ -23,6 +23,13 @@ export function dateAt(at: number, zone: string, days = 0): { readonly date: str
   return { date: date.toString(), weekday: WEEKDAYS[date.dayOfWeek - 1] ?? '' }
 }
 
+/** When the clocks of a zone are put on or back in a period. */
+export function clockChanges(zone: string, { from, to }: Span): readonly number[] {
+  const next = Temporal.Instant.fromEpochMilliseconds(from).toZonedDateTimeISO(zone).getTimeZoneTransition('next')
+  if (next === null || next.epochMilliseconds > to) return []
+  return [next.epochMilliseconds, ...clockChanges(zone, { from: next.epochMilliseconds, to })]
+}
+
 const WEEKDAYS = ['Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat', 'Sun']
 
 const midnight = (date: Temporal.PlainDate, zone: string): number => date.toZonedDateTime(zone).epochMilliseconds

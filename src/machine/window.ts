@@ -1,10 +1,19 @@
 // A machine's reboot window, and the calendar that a run goes by.
 
 import { Temporal } from 'temporal-polyfill'
-import { alwaysOpen, openAround, parseWindow, type RebootWindow, WindowInvalid } from '../locksmith/window.ts'
+import {
+  alwaysOpen,
+  openAround,
+  parseWindow,
+  type RebootWindow,
+  type Span,
+  WindowInvalid,
+} from '../locksmith/window.ts'
 import { remembered } from '../runtime/remembered.ts'
 import type { MachineSpec, Topology, WindowSpec } from './topology.ts'
 import { spanOfDates } from './window-dates.ts'
+
+export type { Span }
 
 /** What says when a machine may reboot. */
 export type Hours = Pick<MachineSpec, 'window' | 'timeZone' | 'blackout'>
@@ -45,24 +54,31 @@ export const inItsZone = (spec: MachineSpec): MachineSpec =>
     ? spec
     : { ...spec, window: { ...spec.window, zone: spec.window.zone ?? spec.timeZone } }
 
+/** Of machines that may reboot at the same times, one: mostly all have the same window, and its dates take their time. */
+export function differentHours({ machines }: Topology): readonly Hours[] {
+  const key = ({ window, timeZone, blackout }: Hours): string => JSON.stringify([window, timeZone, blackout])
+  return [...new Map(machines.filter(hasHours).map((machine) => [key(machine), machine])).values()]
+}
+
+/** The times for which the machine's window is open, from the one that begins a period to the first that ends with it or later. */
+export function spansOf(hours: Hours, period: Span): readonly Span[] {
+  const window = windowOf(hours)
+  const spans: Span[] = []
+  for (let at = period.from; window !== undefined && at < period.to;) {
+    const span = openAround(window, at)
+    if (span.to < at) break // the windows of the lock are on trial too: a mistake in them must not keep a hunt from drawing
+    spans.push(span)
+    at = span.to + 1
+  }
+  return spans
+}
+
 /** When windows open and close within so long, in milliseconds since the beginning of a run. */
-export function windowEdges({ machines }: Topology, startsAt: string | undefined, withinMs: number): readonly number[] {
+export function windowEdges(topology: Topology, startsAt: string | undefined, withinMs: number): readonly number[] {
   const begins = startOf(startsAt)
   const ends = begins + withinMs
-  const edges = new Set<number>()
-  // mostly all machines have the same window, and its dates take their time
-  const different = new Map(
-    machines.map((machine) => [JSON.stringify([machine.window, machine.timeZone, machine.blackout]), machine]),
-  )
-  for (const machine of different.values()) {
-    const window = windowOf(machine)
-    for (let at = begins; window !== undefined && at < ends;) {
-      const { from, to } = openAround(window, at)
-      if (to < at) break // the windows of the lock are on trial too: a mistake in them must not keep a hunt from drawing
-      edges.add(from).add(to)
-      at = to + 1
-    }
-  }
+  const spans = differentHours(topology).flatMap((hours) => spansOf(hours, { from: begins, to: ends }))
+  const edges = new Set(spans.flatMap(({ from, to }) => [from, to]))
   return [...edges].filter((at) => begins <= at && at < ends).map((at) => at - begins)
 }
 

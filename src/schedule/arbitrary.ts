@@ -7,13 +7,17 @@ import { SAMPLE_UNITS, type Units } from '../actions/unit-pool.ts'
 import type { Setting } from '../machine/setting.ts'
 import { hasFleet, hasUpdates, type MachineSpec, type Topology } from '../machine/topology.ts'
 import { QUICK, QUICK_UPDATES, REALISTIC, REALISTIC_UPDATES, type Tuning } from '../machine/tuning.ts'
+import { hasHours } from '../machine/window.ts'
 import { barrageArbitrary } from './barrage-arbitrary.ts'
 import { policed } from './calendar-arbitrary.ts'
 import { withChannels } from './channels-arbitrary.ts'
 import { withFleet, withFleetTimes, withHabits, withoutDuty } from './fleet-arbitrary.ts'
 import { withTimeForFloors } from './left-behind-arbitrary.ts'
 import { withLateChanges } from './late-changes-arbitrary.ts'
+import { atAnyEdge } from './own-calendar.ts'
+import { withItsPolicy } from './own-policy.ts'
 import { atPace, edgesOf, pacedFor } from './own-times.ts'
+import { keptClosed } from './regrouped-arbitrary.ts'
 import { withSameId } from './same-id-arbitrary.ts'
 import { withSmallPages } from './small-pages-arbitrary.ts'
 import type { Schedule, Step } from './schedule.ts'
@@ -36,7 +40,7 @@ export interface ScheduleOptions {
   readonly topology?: Topology
   /** The times of that cluster. With a pace, how long its machines take to boot stays, where that is of their own. */
   readonly tuning?: Tuning
-  /** What the calendar shows when a run begins on that cluster, and how its apps behave: see `Setting`. */
+  /** What the calendar shows when a run begins on that cluster (absent: it is drawn), and how its apps behave: see `Setting`. */
   readonly startsAt?: string | undefined
   readonly apps?: Setting['apps']
   /** Absent: sometimes. */
@@ -49,6 +53,8 @@ export interface ScheduleOptions {
   readonly units?: Units
   /** Absent: a dozen, and many more in a barrage. */
   readonly maxSteps?: number
+  /** Kinds of step that no schedule has: what nobody does there, or what is known to break a promise. Absent: any may be drawn. */
+  readonly without?: readonly Step['do'][] | undefined
 }
 
 /**
@@ -63,6 +69,16 @@ const MIXED = [
 ] as const
 
 export function scheduleArbitrary(options: ScheduleOptions): fc.Arbitrary<Schedule> {
+  const { without = [] } = options
+  const drawn = ofEachKind(options)
+  if (without.length === 0) return drawn
+  return drawn.map((schedule) => {
+    const steps = schedule.steps.filter((step) => !without.includes(step.do))
+    return { ...schedule, steps: keptClosed({ ...schedule, steps }) }
+  })
+}
+
+function ofEachKind(options: ScheduleOptions): fc.Arbitrary<Schedule> {
   const { topology, updates = 'sometimes', fleet = 'sometimes' } = options
   if (topology !== undefined || (updates !== 'sometimes' && fleet !== 'sometimes')) return schedulesOf(options)
   const isAsked = (kind: (typeof MIXED)[number]): boolean =>
@@ -88,7 +104,7 @@ function schedulesOf(options: ScheduleOptions): fc.Arbitrary<Schedule> {
   const seeded = (setting: Setting, storms: fc.Arbitrary<readonly Step[]>): fc.Arbitrary<Schedule> =>
     fc.tuple(SEEDS, storms).map(([seed, steps]) => {
       const schedule = { seatrial: 'schedule' as const, version: 1 as const, seed, ...setting, steps }
-      if (topology) return withShortHangs(withLateChanges(schedule))
+      if (topology) return withShortHangs(withItsPolicy(withLateChanges(schedule)))
       const varied = withSmallPages(withSameId(options.turns === true ? apartInTurns(schedule) : schedule))
       return withShortHangs(withLateChanges(withTimeForFloors(varied)))
     })
@@ -126,21 +142,22 @@ function settings(options: ScheduleOptions): fc.Arbitrary<Setting> {
   if (topology !== undefined) return ofOnesOwn(topology, options)
   const topologies = fc.oneof(...TOPOLOGIES, ...(fleet === 'always' ? [] : [WITH_LONER]))
   return updates === 'always'
-    ? fc.record({ topology: topologies.chain(withChannels), tuning: withTries(updatePaces[pace]) })
-    : fc.record({ topology: topologies, tuning: paces[pace] })
+    ? fc.record({ topology: topologies.chain(withChannels), tuning: withTries(fc.constantFrom(...UPDATE_PACES[pace])) })
+    : fc.record({ topology: topologies, tuning: fc.constantFrom(...PACES[pace]) })
 }
 
 /** A cluster that stays as it is, with its own times or those of a pace. */
 function ofOnesOwn(topology: Topology, { pace, tuning: own, startsAt, apps }: ScheduleOptions): fc.Arbitrary<Setting> {
-  const paced = (hasUpdates(topology) ? updatePaces : paces)[pace ?? 'mixed']
-  const tuning =
-    own === undefined ? paced : pace === undefined ? fc.constant(own) : paced.map((each) => pacedFor(own, each))
-  return tuning.map((times) => ({
+  const paced = (hasUpdates(topology) ? UPDATE_PACES : PACES)[pace ?? 'mixed']
+  const tunings = own === undefined ? paced : pace === undefined ? [own] : paced.map((each) => pacedFor(own, each))
+  const each = tunings.map((times) => ({
     topology: times === own ? topology : atPace(topology, times),
     tuning: times,
     ...(startsAt !== undefined && { startsAt }),
     ...(apps !== undefined && { apps }),
   }))
+  const isAnyTime = startsAt === undefined && topology.machines.some(hasHours)
+  return isAnyTime ? fc.oneof(...each.map(atAnyEdge)) : fc.constantFrom(...each)
 }
 
 /** The same clusters, with fleet if it is asked for. A cluster of one's own has it or has not. */
@@ -154,16 +171,16 @@ function withUnits(
   return fleet === 'always' ? drawn.chain((setting) => withFleet(setting, units.metadata)) : drawn
 }
 
-const paces: Readonly<Record<Pace, fc.Arbitrary<Tuning>>> = {
-  realistic: fc.constant(REALISTIC),
-  quick: fc.constant(QUICK),
-  mixed: fc.constantFrom(REALISTIC, QUICK),
+const PACES: Readonly<Record<Pace, readonly Tuning[]>> = {
+  realistic: [REALISTIC],
+  quick: [QUICK],
+  mixed: [REALISTIC, QUICK],
 }
 
-const updatePaces: Readonly<Record<Pace, fc.Arbitrary<Tuning>>> = {
-  realistic: fc.constant(REALISTIC_UPDATES),
-  quick: fc.constant(QUICK_UPDATES),
-  mixed: fc.constantFrom(REALISTIC_UPDATES, QUICK_UPDATES),
+const UPDATE_PACES: Readonly<Record<Pace, readonly Tuning[]>> = {
+  realistic: [REALISTIC_UPDATES],
+  quick: [QUICK_UPDATES],
+  mixed: [REALISTIC_UPDATES, QUICK_UPDATES],
 }
 
 /** A release may try to boot once, as Flatcar has it, or now and then again, which takes its time. */

@@ -8,6 +8,7 @@ import { hasFleet, hasUpdates, type MachineSpec, STRATEGIES } from '../machine/t
 import { QUICK, QUICK_UPDATES, REALISTIC, REALISTIC_UPDATES } from '../machine/tuning.ts'
 import { durationIn } from './duration-text.ts'
 import { fleetTimes } from './fleet-arbitrary.ts'
+import { withTimeForTurns } from './own-times.ts'
 import { datesSchema, MOST_MACHINES } from './setting-schema.ts'
 
 const durationText = z
@@ -87,7 +88,9 @@ export const clusterFileSchema = z
     startsAt: z
       .string()
       .optional()
-      .describe('The date and time when a run begins, such as 2026-03-28T20:00:00Z. Absent: a Monday at midnight, UTC'),
+      .describe(
+        'The date and time when a run begins, such as 2026-03-28T20:00:00Z. Absent: a Monday at midnight, UTC; a hunt draws it',
+      ),
     blackout: blackoutSchema.describe(
       'Dates on which no machine reboots by itself, such as 2026-12-24 or 2026-12-20..2027-01-03',
     ),
@@ -119,11 +122,12 @@ export function scheduleOf({ times, boot, startsAt, blackout = [], groups, steps
   const [plain, withUpdates] = times === 'quick' ? [QUICK, QUICK_UPDATES] : [REALISTIC, REALISTIC_UPDATES]
   const tuning = hasUpdates(topology) ? withUpdates : plain
   const all = hasFleet(topology) ? fleetTimes(tuning) : tuning
+  const own = { ...all, bootMs: durationIn(boot ?? '') ?? all.bootMs }
   return {
     ...{ seatrial: 'schedule', version: 1, seed: 1 },
     ...(startsAt !== undefined && { startsAt }),
     topology,
-    tuning: boot === undefined ? all : { ...all, bootMs: durationIn(boot) },
+    tuning: withTimeForTurns(topology, own),
     steps,
   }
 }

@@ -2,9 +2,17 @@
 // stays, and the rest, which is configuration, is the pace's.
 
 import type { Setting } from '../machine/setting.ts'
-import type { Topology } from '../machine/topology.ts'
+import type { MachineSpec, Topology } from '../machine/topology.ts'
 import { windowEdges } from '../machine/window.ts'
-import { forTheSlowest, LEISURELY, QUICK, REALISTIC, type Tuning } from '../machine/tuning.ts'
+import {
+  forTheSlowest,
+  LEISURELY,
+  QUICK,
+  REALISTIC,
+  REALISTIC_UPDATES,
+  timesOn,
+  type Tuning,
+} from '../machine/tuning.ts'
 
 /** How long the machines of the paces take: a file that has one of these was written for that pace. */
 const OF_A_PACE: ReadonlySet<number> = new Set([QUICK.bootMs, LEISURELY.bootMs, REALISTIC.bootMs])
@@ -19,6 +27,27 @@ export function pacedFor(own: Tuning, pace: Tuning): Tuning {
     stormMs: Math.max(own.stormMs, pace.stormMs),
     settleMs: Math.max(own.settleMs, pace.settleMs),
   }
+}
+
+/** The simulation's work grows with machines and time alike; so much of it is what 1,000 machines take anyway. */
+const MOST_MACHINE_MS = 1_000 * REALISTIC_UPDATES.settleMs
+
+/**
+ * With time to settle in which every machine has its turn: one after the other in a group, and a group after those that come first. Half
+ * of the usual time stays for a release to arrive.
+ */
+export function withTimeForTurns({ machines }: Topology, tuning: Tuning): Tuning {
+  const turnMs = (spec: MachineSpec): number => timesOn(tuning, spec).bootMs + tuning.goodAfterMs + (spec.soakMs ?? 0)
+  // the lock is free until somebody asks again, which takes the longer the fewer are left
+  const idleMs = (count: number): number => Math.ceil(Math.log2(count)) * tuning.lockBackoffMaxMs
+  const groupsMs = [...Map.groupBy(machines, ({ group }) => group).values()].map((group) =>
+    group.reduce((sum, spec) => sum + turnMs(spec), idleMs(group.length)),
+  )
+  const neededMs = machines.some(({ after }) => after)
+    ? groupsMs.reduce((sum, ms) => sum + ms)
+    : Math.max(0, ...groupsMs)
+  const settleMs = Math.min(tuning.settleMs / 2 + neededMs, Math.floor(MOST_MACHINE_MS / machines.length))
+  return settleMs > tuning.settleMs ? { ...tuning, settleMs } : tuning
 }
 
 /** With quick times no machine takes as long as it does. */

@@ -39,8 +39,8 @@ const CLOSED = 'closed'
 const REGROUPING = `LOCKSMITHD_GROUP=${CLOSED}\nREBOOT_STRATEGY=off\n`
 
 /**
- * A store that is full, or in trouble from the beginning, may fail to close the group both times. A reboot by hand would then break
- * promises on any platform.
+ * A store that is full, or in trouble from the beginning, may fail to close the group both times, and in a hunt without `set-max` nobody
+ * tries. A reboot by hand would then break promises on any platform.
  */
 export function keptClosed({ topology, tuning, steps }: Schedule): readonly Step[] {
   const members = membersOf(topology)
@@ -49,7 +49,8 @@ export function keptClosed({ topology, tuning, steps }: Schedule): readonly Step
     'at' in step.when &&
     step.when.at < tuning.callTimeoutMs / 10 &&
     namedBy(step).some((id) => members.includes(id))
-  if (!steps.some((step) => step.do === 'fill-store' || hitsFirstWrite(step))) return steps
+  const isTried = steps.some((step) => step.do === 'set-max')
+  if (isTried && !steps.some((step) => step.do === 'fill-store' || hitsFirstWrite(step))) return steps
   const moved = steps.flatMap((step) => (step.do === 'configure' && step.text === REGROUPING ? [step.machine] : []))
   return steps.filter((step) => step.do !== 'operator-reboot' || !moved.includes(step.machine))
 }

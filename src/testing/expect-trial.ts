@@ -130,7 +130,7 @@ async function huntInTime(platform: Platform, options: ToHoldOptions, at: string
 const OPTIONS: Readonly<Record<keyof ToHoldOptions, true>> = {
   ...{ runs: true, seed: true, invariant: true, out: true, invariants: true, goals: true, faults: true, actions: true },
   ...{ pace: true, topology: true, tuning: true, startsAt: true, apps: true, updates: true, fleet: true, turns: true },
-  ...{ units: true, maxSteps: true },
+  ...{ units: true, maxSteps: true, without: true },
 }
 
 /** What is misspelt would be left out, and the test pass without it. */

@@ -43,7 +43,7 @@ interface LeadOptions extends CampaignOptions {
 /** What a campaign brings. */
 const SAID = [
   ...['seed', 'runs', 'seconds', 'first', 'all', 'patience', 'shard', 'pace'],
-  ...['invariant', 'topology', 'units', 'out', 'json'],
+  ...['invariant', 'without', 'topology', 'units', 'out', 'json'],
 ]
 
 const LOOK_MS = 2_000

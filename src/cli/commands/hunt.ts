@@ -17,6 +17,7 @@ import type { Quiet } from '../hunting/news.ts'
 import { printHunt } from '../hunting/print.ts'
 import type { Shard } from '../hunting/shared.ts'
 import type { HuntJob } from '../hunting/thread.ts'
+import { kindsNamed } from '../hunting/without.ts'
 import { writeHunt } from '../hunt-directory.ts'
 import { noSuchPromise } from '../own-judges.ts'
 import { ownPromises } from '../own-promises.ts'
@@ -24,7 +25,7 @@ import { openDirectory } from '../run-directory.ts'
 import { show, showFiles } from '../show.ts'
 import { refuse } from '../slips.ts'
 import { paint, print, warn } from '../terminal.ts'
-import { clusterOf, takenFrom } from '../topologies.ts'
+import { clusterOf, neverOpen, takenFrom } from '../topologies.ts'
 import { readUnits } from '../units-folder.ts'
 
 export interface HuntCommandOptions extends ContainerFlags {
@@ -47,6 +48,8 @@ export interface HuntCommandOptions extends ContainerFlags {
   readonly updates: DrawnUpdates
   readonly fleet: DrawnFleet
   readonly invariant?: string
+  /** Kinds of step, also with commas between them. */
+  readonly without?: readonly string[]
   readonly topology?: string
   readonly units?: string
   readonly platform?: string
@@ -71,11 +74,13 @@ export async function huntCommand(options: HuntCommandOptions, command?: Command
   if (campaign && queue !== undefined && options.join) return campaign.joinCommand({ ...options, queue })
   const unknown = noSuchPromise(invariant, await ownPromises())
   if (unknown !== undefined) throw new UsageError(unknown)
+  const without = options.without && kindsNamed(options.without)
   const own = options.topology === undefined ? undefined : await clusterOf(options.topology)
   for (const name of own ? ['updates', 'fleet'].filter(isTyped) : []) {
     warn(`${paint.yellow('left out')} --${name}, which is about drawn machines: those of --topology are as they are`)
   }
   if (own) refuse(options.topology ?? '', channelSlips(own.topology, CHANNEL_ORDER))
+  for (const why of own ? neverOpen(own) : []) warn(`${paint.yellow('untried')}  ${why}`)
   const unitFiles = options.units === undefined ? own?.unitFiles : readUnits(options.units)
   if (unitFiles && (own ? !hasFleet(own.topology) : options.fleet === 'never')) {
     throw new UsageError('--units: no machine would run them, expected some with fleet')
@@ -95,6 +100,7 @@ export async function huntCommand(options: HuntCommandOptions, command?: Command
   const seed = options.seed ?? freshSeed()
   const heading = options.every === undefined ? [`${paint.dim('seed')}     ${seed}`] : []
   if (own) heading.push(`${paint.dim('cluster')}  ${takenFrom({ ...own, unitFiles }, options.pace)}`)
+  if (without) heading.push(`${paint.dim('without')}  ${without.join(', ')}`)
   if (around) heading.push(`${paint.dim('around')}   ${wordsOf(around)}`)
   const job = {
     platform: around?.platform ?? options.platform,
@@ -109,6 +115,7 @@ export async function huntCommand(options: HuntCommandOptions, command?: Command
     fleet: unitFiles ? 'always' : options.fleet,
     ...(invariant === undefined ? {} : { invariant }),
     ...(options.pace && { pace: options.pace }),
+    ...(without && { without }),
     ...own,
     unitFiles,
   } as const

@@ -20,7 +20,12 @@ const FIRST_FIND = 'a hunt on services ends with its first find'
 const STRANGERS: Readonly<Record<string, string>> = {
   ...{ world: AS_THEY_ARE, platform: AS_THEY_ARE },
   ...{ units: NO_MACHINES, topology: NO_MACHINES, fleet: NO_MACHINES, updates: NO_MACHINES, pace: NO_MACHINES },
-  ...{ every: NO_MACHINES, around: NO_MACHINES, invariant: 'promises of services are those of their workload' },
+  ...{
+    every: NO_MACHINES,
+    around: NO_MACHINES,
+    without: NO_MACHINES,
+    invariant: 'promises of services are those of their workload',
+  },
   ...{ shard: ONE_HUNT, workers: ONE_HUNT, queue: ONE_HUNT, join: ONE_HUNT, campaign: ONE_HUNT },
   ...{ all: FIRST_FIND, patience: FIRST_FIND },
 }

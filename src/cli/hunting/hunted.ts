@@ -59,11 +59,11 @@ function runsOf(outcome: HuntOutcome, seed: number, about: AboutHunt): readonly 
 }
 
 /** All that decides which schedules are drawn, and on what they run, but for the seed. Of files a digest will do. */
-function optionsOf({ platform, pace, updates, fleet, invariant, ...files }: HuntJob): string {
+function optionsOf({ platform, pace, updates, fleet, invariant, without, ...files }: HuntJob): string {
   const { topology, tuning, startsAt, apps, unitFiles, around } = files
   const own = { topology: topology && { topology, tuning, startsAt, apps }, units: unitFiles, around }
   const options = [
-    ...Object.entries({ platform, pace, updates, fleet, invariant }),
+    ...Object.entries({ platform, pace, updates, fleet, invariant, without: without?.join(',') }),
     ...Object.entries(own).map(([name, value]) => [name, value && digest(JSON.stringify(value))] as const),
   ]
   return options.flatMap(([name, value]) => (value === undefined ? [] : [`--${name} ${value}`])).join(' ')

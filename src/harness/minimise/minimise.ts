@@ -22,6 +22,7 @@ import {
   otherSeeds,
 } from './neighbours.ts'
 import { isSimpler } from './order.ts'
+import { askedAtOpenings } from './own-windows.ts'
 import { Search } from './search.ts'
 import {
   FEW_STEPS,
@@ -49,6 +50,8 @@ export interface Minimised {
 export interface MinimiseOptions {
   /** True: the cluster is somebody's own, and stays as it is. */
   readonly keepTopology: boolean
+  /** True: the day on which a run on that cluster begins was drawn, and another will do. */
+  readonly anyDay?: boolean
   /** A smaller cluster has at least so many members; absent: one. */
   readonly leastMembers?: number
   /** True: so are the unit files. Absent: they lose what they can do without. */
@@ -75,6 +78,7 @@ export function minimise(
   fails: (candidate: Schedule) => boolean,
   {
     keepTopology,
+    anyDay = false,
     leastMembers = 1,
     keepFiles = false,
     maxRuns = 3_000,
@@ -91,7 +95,12 @@ export function minimise(
 
   if (!keepTopology) plainestStory(own)
   exhaust(own, stages)
-  if (keepTopology || own.spent) return endOf(own)
+  if (own.spent) return endOf(own)
+  if (keepTopology) {
+    const calm = anyDay ? own.fromFirstOf(askedAtOpenings(own.best)) : undefined
+    if (calm) exhaust(calm, stages)
+    return endOf(calm && isNoWorse(calm, own) ? calm : own)
+  }
   const common = keepFiles ? undefined : fromCommonBeginning(own, firstFind, stages)
   if (common && isNoWorse(common, own)) return endOf(common)
   ownStories(own, keepFiles)

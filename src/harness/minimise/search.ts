@@ -99,6 +99,12 @@ export class Search {
     return this.#takeFirst(this.#inOrder(short).slice(0, most))
   }
 
+  /** A search that begins with the first of them that fails, however many steps that has; undefined: none does. */
+  fromFirstOf(candidates: readonly Schedule[]): Search | undefined {
+    const other = this.from(this.best)
+    return other.#takeFirst(candidates) ? other : undefined
+  }
+
   #inOrder(candidates: readonly Schedule[]): readonly Schedule[] {
     const normal = candidates.map((candidate) => inNormalForm(candidate, this.#options.keepTopology))
     return simplestFirst([...new Map(normal.map((each) => [textOf(each), each])).values()])

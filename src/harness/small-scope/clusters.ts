@@ -6,13 +6,21 @@ import type { MachineSpec, Topology } from '../../machine/topology.ts'
 import { QUICK, QUICK_UPDATES } from '../../machine/tuning.ts'
 import { cluster, type DrawnFleet, type DrawnUpdates, type ScheduleOptions } from '../../schedule/arbitrary.ts'
 import { withFleetTimes } from '../../schedule/fleet-arbitrary.ts'
+import { startsAtOpenings } from '../../schedule/own-calendar.ts'
 import { EverySchedule } from './every-schedule.ts'
 
 /** Every schedule of up to so many steps on the cluster that is given, or else on small ones. */
 export function everyOne(options: ScheduleOptions, mostSteps: number): EverySchedule {
   const { topology, tuning = QUICK, startsAt, apps, updates = 'sometimes', fleet = 'sometimes' } = options
   const own = topology && { topology, tuning, ...(startsAt !== undefined && { startsAt }), ...(apps && { apps }) }
-  return new EverySchedule(own ? [own] : smallClusters(updates, fleet), options.units ?? FEW_UNITS, mostSteps)
+  const settings = own ? whenWindowsOpen(own) : smallClusters(updates, fleet)
+  return new EverySchedule(settings, options.units ?? FEW_UNITS, mostSteps, options.without)
+}
+
+/** On a day on which its windows stay shut nothing can be said of a cluster. */
+function whenWindowsOpen(own: Setting): readonly Setting[] {
+  const starts = own.startsAt === undefined ? startsAtOpenings(own) : []
+  return starts.length === 0 ? [own] : starts.map((startsAt) => ({ ...own, startsAt }))
 }
 
 const [pair, trio, quorum] = [

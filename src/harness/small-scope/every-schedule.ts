@@ -28,9 +28,19 @@ export class EverySchedule {
   readonly #schedules: Generator<Schedule, void, Tried>
   #tried: Tried | undefined
 
-  /** @param mostSteps of a schedule */
-  constructor(settings: readonly Setting[], units: Units, mostSteps: number) {
-    this.#schedules = everySchedule(settings, units, mostSteps, this.covered)
+  /**
+   * @param mostSteps of a schedule
+   * @param without kinds of step that none has
+   */
+  constructor(settings: readonly Setting[], units: Units, mostSteps: number, without: readonly Step['do'][] = []) {
+    const clusters = settings.map((setting) => {
+      const operations = operationsOn(setting, units.in(setting.topology))
+      return new SmallCluster(
+        setting,
+        operations.filter((operation) => !without.includes(operation.do)),
+      )
+    })
+    this.#schedules = everySchedule(clusters, mostSteps, this.covered)
   }
 
   /** Whoever takes one says how it went before the next. After the last one there is none. */
@@ -53,12 +63,10 @@ export class EverySchedule {
  * @param covered kept up to date, to be read at any time
  */
 function* everySchedule(
-  settings: readonly Setting[],
-  units: Units,
+  clusters: readonly SmallCluster[],
   mostSteps: number,
   covered: { steps: number; situations: number },
 ): Generator<Schedule, void, Tried> {
-  const clusters = settings.map((setting) => new SmallCluster(setting, units))
   for (const cluster of clusters) cluster.begin(yield cluster.schedule([]))
   for (let steps = 1; steps <= mostSteps; steps++) {
     for (const cluster of clusters) {
@@ -78,9 +86,9 @@ class SmallCluster {
   readonly #seen = new Set<string>()
   #shortest: Begun[] = []
 
-  constructor(setting: Setting, units: Units) {
+  constructor(setting: Setting, operations: readonly Operation[]) {
     this.#setting = setting
-    this.#operations = operationsOn(setting, units.in(setting.topology))
+    this.#operations = operations
     this.#alike = alike(setting.topology)
   }
 

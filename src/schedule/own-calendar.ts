@@ -1,0 +1,81 @@
+// When runs begin on a cluster of one's own whose file does not say. A run lasts hours, and a window may open once a week: on a fixed
+// day nobody would ever reboot, and any policy would hold. So runs begin near the moments at which a window opens or closes, in a usual
+// week and in those that are not: when the clocks of a zone change, and when a blackout begins or ends.
+
+import fc from 'fast-check'
+import type { Setting } from '../machine/setting.ts'
+import type { Topology } from '../machine/topology.ts'
+import { forTheSlowest } from '../machine/tuning.ts'
+import { differentHours, type Span, spansOf, startingAt, startOf } from '../machine/window.ts'
+import { clockChanges, spanOfDates } from '../machine/window-dates.ts'
+
+const DAY_MS = 86_400_000
+
+/** What the date of a schedule can say, with room for a run. */
+const WRITABLE: Span = { from: DAY_MS, to: startOf('9999-12-01T00:00:00Z') }
+
+/** The weeks in which windows lie otherwise than in the rest, each with the day before it. And a usual one. */
+function weeksOf(topology: Topology): readonly Span[] {
+  const usual = startOf(undefined)
+  const turns = differentHours(topology).flatMap(({ window, timeZone = 'UTC', blackout = [] }) => [
+    ...(window ? clockChanges(window.zone ?? timeZone, { from: usual, to: usual + 365 * DAY_MS }) : []),
+    ...blackout.map((dates) => spanOfDates(dates, timeZone)).flatMap(({ from, to }) => [from, to + 1]),
+  ])
+  return [...new Set([usual + DAY_MS, ...turns])]
+    .map((at) => ({ from: at - DAY_MS, to: at + 7 * DAY_MS }))
+    .filter(({ from, to }) => WRITABLE.from <= from && to <= WRITABLE.to)
+}
+
+/** Unix times in milliseconds. */
+interface Edges {
+  /** Together those at which the same machines may be rebooting: an overlap of three weeks a year is drawn as often as what is usual. */
+  readonly openings: readonly (readonly number[])[]
+  readonly closings: readonly number[]
+}
+
+/** @param rebootMs who begins a reboot as a window closes is away for so much longer */
+function edgesIn(topology: Topology, rebootMs: number): Edges {
+  const [hours, weeks] = [differentHours(topology), weeksOf(topology)]
+  const edges = (side: keyof Span): readonly number[] => {
+    const within = (week: Span) =>
+      hours
+        .flatMap((each) => spansOf(each, week).map((span) => span[side]))
+        .filter((at) => week.from <= at && at < week.to)
+    return [...new Set(weeks.flatMap(within))].toSorted((one, other) => one - other)
+  }
+  const whoMay = (at: number): string =>
+    hours.map((each) => spansOf(each, { from: at - rebootMs, to: at + 1 }).some(({ from }) => from <= at)).join()
+  return { openings: [...Map.groupBy(edges('from'), whoMay).values()], closings: edges('to') }
+}
+
+/** From the beginning of a run to that of its storm; a reboot takes as long. */
+function upMsOf(setting: Setting): number {
+  const { bootMs, goodAfterMs } = forTheSlowest(setting).tuning
+  return bootMs + goodAfterMs
+}
+
+const wholeSecond = (at: number): string => startingAt(Math.ceil(at / 1000) * 1000)
+
+/** For each set of machines that may ever reboot together a start with which the storm begins just as they may. None without windows. */
+export function startsAtOpenings(setting: Setting): readonly string[] {
+  const upMs = upMsOf(setting)
+  return edgesIn(setting.topology, upMs).openings.flatMap(([first]) =>
+    first === undefined ? [] : wholeSecond(first - upMs),
+  )
+}
+
+/** The setting at any time of the year that matters to it; as it is, where no window ever opens. */
+export function atAnyEdge(setting: Setting): fc.Arbitrary<Setting> {
+  const upMs = upMsOf(setting)
+  const { openings, closings } = edgesIn(setting.topology, upMs)
+  if (openings.length === 0) return fc.constant(setting)
+  const edge = fc.oneof(
+    { weight: 3, arbitrary: fc.oneof(...openings.map((alike) => fc.constantFrom(...alike))) },
+    ...(closings.length === 0 ? [] : [{ weight: 1, arbitrary: fc.constantFrom(...closings) }]),
+  )
+  // the storm begins with the edge, or runs into it, or machines have long been waiting, also for a release
+  const leadMs = fc.oneof(fc.constant(0), fc.nat(4 * upMs), fc.nat(Math.floor(setting.tuning.stormMs / 2)))
+  return fc
+    .noBias(fc.tuple(edge, leadMs))
+    .map(([at, lead]) => ({ ...setting, startsAt: wholeSecond(at - upMs - lead) }))
+}
