@@ -14,33 +14,42 @@ interface Waiter {
   readonly among: Set<Waiter>
 }
 
+/** Undefined: any machine. */
+type ByMachine = Map<MachineId | undefined, Set<Waiter>>
+
 /** Answers with the first event from now on that will do; forgets whoever waits no more. */
 export function awaitEvent(recorder: Recorder): (request: AwaitRequest, reply: Reply) => void {
   const forAnything = new Set<Waiter>()
-  /** By kind of event, then by machine; undefined: any machine. */
-  const forKinds = new Map<Event['kind'], Map<MachineId | undefined, Set<Waiter>>>()
+  const forKinds = new Map<Event['kind'], ByMachine>()
   let began = 0
   recorder.listen((event) => {
     // a copy: who begins to wait meanwhile is shown the next event, not this one
     const waiters = [...forAnything]
-    const byMachine = forKinds.get(event.kind)
-    if (byMachine !== undefined) {
-      for (const machine of new Set([undefined, whoseIs(event)]))
-        for (const waiter of byMachine.get(machine) ?? []) waiters.push(waiter)
-      waiters.sort(inOrder)
-    }
+    addFor(event, forKinds.get(event.kind), waiters)
+    if (isServersGrant(event)) addFor(event, forKinds.get('lock.granted'), waiters)
     for (const waiter of waiters) show(event, waiter)
   })
   return ({ until, of, about }, reply) => {
     let among = forAnything
     if (of !== undefined) {
-      const byMachine = forKinds.get(of) ?? new Map<MachineId | undefined, Set<Waiter>>()
+      const byMachine: ByMachine = forKinds.get(of) ?? new Map()
       among = byMachine.get(about) ?? new Set()
       forKinds.set(of, byMachine.set(about, among))
     }
     among.add({ until, reply, order: began++, among })
   }
 }
+
+function addFor(event: Event, byMachine: ByMachine | undefined, waiters: Waiter[]): void {
+  if (byMachine === undefined) return
+  for (const machine of new Set([undefined, whoseIs(event)])) {
+    for (const waiter of byMachine.get(machine) ?? []) waiters.push(waiter)
+  }
+  waiters.sort(inOrder)
+}
+
+/** A machine that asks a FleetLock server records no grant, of which it learns no revision. It reboots as soon as it has one. */
+const isServersGrant = (event: Event): boolean => event.kind === 'reboot.started' && event.strategy === 'fleetlock'
 
 const inOrder = (one: Waiter, other: Waiter): number => one.order - other.order
 
