@@ -50,7 +50,12 @@ test.each([
   [{ groups: { app: 2 }, blackout: ['24.12.'] }, /^blackout\[0\]: .*is no date/],
   [{ groups: { app: { machine: 2 } } }, /^groups\.app/],
   [{ groups: { app: 2 }, boot: 'long' }, /^boot: a duration/],
-  [{ groups: { app: 2 } }, /needs a machine that runs an etcd member/],
+  [{ groups: { app: 2 } }, /^groups\.app: .*needs a machine that runs an etcd member.*will do: etcd: \{ machines: 1,/],
+  [{ groups: { etcd: 1, app: { machines: 2, after: 'app' } } }, /^groups\.app\.after: it would wait for ever/],
+  [{ groups: { etcd: 1, db: { machines: 2, strategy: 'reboot', soak: '1m' } } }, /^groups\.db: .*none soaks$/],
+  [{ groups: { etcd: 1, app: { machines: 2, apps: false } } }, /^groups\.app: runs neither etcd nor apps/],
+  [{ groups: { etcd: 1, app: 1_000 } }, /^groups: 1001 machines in all, expected 1 to 1000$/],
+  [{ groups: {} }, /^groups: 0 machines/],
 ])('%j is refused with its place', (more, why) => expect(() => read(more)).toThrow(why))
 
 test('schemas/cluster.json is what is read (else: node scripts/bootstrap.js scripts/schemas.ts)', () => {

@@ -2,14 +2,15 @@
 
 import { z } from 'zod'
 import { channelSchema } from '../actions/versions.ts'
+import type { Setting } from '../machine/setting.ts'
 import { isZone, windowProblem } from '../machine/window.ts'
 import { parseTimes, windowWith } from '../machine/window-times.ts'
-import { hasFleet, hasUpdates, type MachineSpec, STRATEGIES } from '../machine/topology.ts'
+import { hasFleet, hasUpdates, type MachineSpec, membersOf, STRATEGIES } from '../machine/topology.ts'
 import { QUICK, QUICK_UPDATES, REALISTIC, REALISTIC_UPDATES } from '../machine/tuning.ts'
 import { durationIn } from './duration-text.ts'
 import { fleetTimes } from './fleet-arbitrary.ts'
 import { withTimeForTurns } from './own-times.ts'
-import { datesSchema, MOST_MACHINES } from './setting-schema.ts'
+import { datesSchema, MOST_MACHINES, type SettingProblem, settingProblems } from './setting-schema.ts'
 
 const durationText = z
   .string()
@@ -114,7 +115,19 @@ export const clusterFileSchema = z
 type ClusterFile = z.infer<typeof clusterFileSchema>
 
 /** What a schedule says of the same cluster, to be checked as one. */
-export function scheduleOf({ times, boot, startsAt, blackout = [], groups, steps = [] }: ClusterFile): object {
+export function scheduleOf(file: ClusterFile): object {
+  const { startsAt, steps = [] } = file
+  return {
+    seatrial: 'schedule',
+    version: 1,
+    seed: 1,
+    ...(startsAt !== undefined && { startsAt }),
+    ...settingOf(file),
+    steps,
+  }
+}
+
+function settingOf({ times, boot, blackout = [], groups }: ClusterFile): Setting {
   const machines = Object.entries(groups).flatMap(([name, group]) =>
     machinesOf(name, full(group), blackout, idsIn(groups, full(group).after)),
   )
@@ -122,15 +135,30 @@ export function scheduleOf({ times, boot, startsAt, blackout = [], groups, steps
   const [plain, withUpdates] = times === 'quick' ? [QUICK, QUICK_UPDATES] : [REALISTIC, REALISTIC_UPDATES]
   const tuning = hasUpdates(topology) ? withUpdates : plain
   const all = hasFleet(topology) ? fleetTimes(tuning) : tuning
-  const own = { ...all, bootMs: durationIn(boot ?? '') ?? all.bootMs }
-  return {
-    ...{ seatrial: 'schedule', version: 1, seed: 1 },
-    ...(startsAt !== undefined && { startsAt }),
-    topology,
-    tuning: withTimeForTurns(topology, own),
-    steps,
-  }
+  return { topology, tuning: withTimeForTurns(topology, { ...all, bootMs: durationIn(boot ?? '') ?? all.bootMs }) }
 }
+
+/** What a schedule would say is wrong with a machine, at the place that this file has for it; undefined: nothing. */
+export function wrongGroup(file: ClusterFile): SettingProblem | undefined {
+  const counts = Object.values(file.groups).map((group) => full(group).machines)
+  const count = counts.reduce((sum, each) => sum + each, 0)
+  if (count === 0 || count > MOST_MACHINES) {
+    return { path: ['groups'], message: `${count} machines in all, expected 1 to ${MOST_MACHINES}` }
+  }
+  const setting = settingOf(file)
+  const { machines } = setting.topology
+  const idle = machines.find(({ roles }) => roles.length === 0)
+  if (idle) return { path: ['groups', idle.group], message: 'runs neither etcd nor apps, expected one of them or both' }
+  const [first] = settingProblems(setting)
+  const [, , index, ...field] = first?.path ?? []
+  const group = typeof index === 'number' ? machines[index]?.group : undefined
+  if (first === undefined || group === undefined) return undefined
+  const remedy = membersOf(setting.topology).length === 0 ? `. This group will do: ${LONE_MEMBER}` : ''
+  return { path: ['groups', group, ...field], message: first.message + remedy }
+}
+
+/** For a cluster that has no etcd of its own. It takes no updates, so that it is never away. */
+const LONE_MEMBER = 'etcd: { machines: 1, channel: false }'
 
 const full = (group: number | Group): Group => (typeof group === 'number' ? { machines: group } : group)
 

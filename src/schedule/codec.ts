@@ -5,7 +5,7 @@ import type { z } from 'zod'
 import { membersOf, type Topology } from '../machine/topology.ts'
 import { refusedByEtcd } from '../machine/tuning.ts'
 import { JsonInvalid, parseJson } from '../runtime/json.ts'
-import { clusterFileSchema, scheduleOf } from './cluster-file.ts'
+import { clusterFileSchema, scheduleOf, wrongGroup } from './cluster-file.ts'
 import { MOST_STEPS, type Schedule, scheduleSchema, type Step, stepProblems, stepSchema } from './schedule.ts'
 import { MOST_MACHINES } from './setting-schema.ts'
 import { wrongField } from './wrong-field.ts'
@@ -51,7 +51,12 @@ export function parseStoredSchedule(text: string): Schedule {
 }
 
 /** A schedule without steps may be a cluster in a few words. */
-const ofCluster = (raw: unknown): Schedule => checked(scheduleSchema, scheduleOf(checked(clusterFileSchema, raw)))
+function ofCluster(raw: unknown): Schedule {
+  const file = checked(clusterFileSchema, raw)
+  const wrong = wrongGroup(file)
+  if (wrong) throw new ScheduleInvalid(`${placeOf(wrong.path)}: ${wrong.message}`)
+  return checked(scheduleSchema, scheduleOf(file))
+}
 
 function checked<T>(schema: z.ZodType<T>, raw: unknown): T {
   const parsed = schema.safeParse(raw)
