@@ -10,11 +10,11 @@ afterEach(() => void jest.restoreAllMocks())
 const HOUR = 3_600_000
 const spread = (median: number, most = median) => ({ median, most })
 
-function printed(group: Partial<GroupFigures>, plan: Partial<Plan> = {}): string {
+function printed(group: Partial<GroupFigures>, plan: Partial<Plan> = {}, topology = cluster({ both: 3 })): string {
   const write = jest.spyOn(process.stdout, 'write').mockReturnValue(true)
   const figures = { half: spread(HOUR), all: spread(2 * HOUR, 50 * HOUR), wait: spread(0), left: spread(0) }
   const groups = [{ group: '', machines: 3, hasWindows: false, curve: [0, 0.5, 1], ...figures, ...group }]
-  printPlan({ topology: cluster({ both: 3 }), tuning: QUICK }, [
+  printPlan({ topology, tuning: QUICK }, [
     { max: 1, rollouts: 10, spanMs: 50 * HOUR, groups, broken: {}, losses: [], freezes: [], ...plan },
   ])
   return write.mock.calls.map(([text]) => text).join('')
@@ -35,6 +35,12 @@ test('where nobody ever has the release, it has no picture and does not say that
 
 test('what did not happen in a rollout that was given up is not called never', () => {
   expect(printed({ all: spread(HOUR, Infinity) }, { cutMs: 72 * HOUR })).toContain('1 h, over 3 days 0 h')
+})
+
+test('a group that does not reboot by itself is named', () => {
+  const machines = cluster({ both: 3 }).machines.map((machine) => ({ ...machine, strategy: 'off' as const }))
+  expect(printed({})).not.toContain('strategy off')
+  expect(printed({}, {}, { machines })).toContain('only when somebody types locksmithctl reboot: default\n')
 })
 
 test('a promise that broke is said', () => {

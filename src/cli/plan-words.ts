@@ -19,6 +19,7 @@ export function printPlan({ topology }: Setting, plans: readonly Plan[]): void {
     ['group', 'at once', 'half have it', 'all have it', 'longest wait for others', 'left when the window closed'],
     ...rows,
   ])
+  printIdle(topology)
   printPictures(plans)
   for (const plan of plans) printLosses(plan, plans)
   for (const plan of plans) printFreezes(plan, plans)
@@ -34,6 +35,16 @@ export function printPlan({ topology }: Setting, plans: readonly Plan[]): void {
     paint.dim(
       'The first figure is the median, the second is kept by 95 of 100 rollouts. What else could go wrong: seatrial hunt',
     ),
+  )
+}
+
+/** Why no time would do for some groups. */
+function printIdle({ machines }: Topology): void {
+  const groups = new Set(machines.flatMap(({ group, strategy }) => (strategy === 'off' ? [nameOf(group)] : [])))
+  if (groups.size === 0) return
+  print()
+  print(
+    `With the strategy off a machine reboots only when somebody types locksmithctl reboot: ${[...groups].join(', ')}`,
   )
 }
 

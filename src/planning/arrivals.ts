@@ -77,11 +77,10 @@ class Way {
         this.#busySince ??= at
         break
       case 'lock.granted':
+      case 'reboot.started': // which is all that shows a FleetLock server's grant
         if (this.#busySince !== undefined) this.waitedMs += at - this.#busySince
         this.#busySince = undefined
-        break
-      case 'reboot.started':
-        this.rebooted ??= at
+        if (kind === 'reboot.started') this.rebooted ??= at
         break
       case 'boot.good':
         if (this.rebooted !== undefined) this.good ??= at

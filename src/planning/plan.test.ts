@@ -69,6 +69,19 @@ test('a rollout has time for machines that soak, and says where it was given up'
   expect(weekly.losses).toMatchObject([{ stuck: 0 }])
 })
 
+test.each(['etcd-lock', 'fleetlock'] as const)('machines that take turns by %s wait for each other', (strategy) => {
+  const hour = 3_600_000
+  expect(Math.round(appOf(planned(pool({ strategy, soakMs: 10 * hour }))).wait.median / (10 * hour))).toBe(2)
+})
+
+test('a group whose weekly window is just over when the one before it is done has the next', () => {
+  const [member, first, ...later] = pool({ window: { start: 'Sat 22:00', length: '1h' } }).machines
+  const canary = { ...first!, group: 'canary', window: { start: 'Sun 02:00', length: '1h' } }
+  const done = planned({ machines: [member!, canary, ...later.map((machine) => ({ ...machine, after: [canary.id] }))] })
+  expect(done.cutMs).toBeUndefined()
+  expect(appOf(done).all.most / (24 * 3_600_000)).toBeGreaterThan(8)
+})
+
 test('a policy that breaks a promise is told', () => {
   const members = cluster({ both: 3 }).machines.map((machine) => ({ ...machine, channel: 'stable' }))
   const longBoots = { ...REALISTIC_UPDATES, bootMs: 30 * 60_000 }

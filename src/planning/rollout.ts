@@ -19,12 +19,20 @@ const WEEK_MS = 7 * DAY_MS
 /** By then machines that were started together ask for updates each at a time of its own. */
 export const PUBLISHED_AT_MS = DAY_MS / 2
 
-/** A rollout is given up then: each machine has had its turn, and each window was open a few times, or a weekly one once. */
+/** More time is given to a rollout while that is no more than so much for all its machines together: each day costs. */
+const MOST_MACHINE_MS = 400 * DAY_MS
+
+/**
+ * A rollout is given up then: each machine has had its turn, and each window was open a few times, or a weekly one once. A group that
+ * comes after another may just have missed its window, and has that time again.
+ */
 function longestMs({ machines }: Topology): number {
   const windows = machines.flatMap(({ window }) => (window ? timesOf(window) : []))
   const turnsMs = machines.reduce((sum, { soakMs = 0, bootMs = 0 }) => sum + soakMs + bootMs, 0)
   if (windows.length === 0) return DAY_MS + turnsMs
-  return turnsMs + (windows.every(({ days }) => days.length === 0) ? 4 : 8) * DAY_MS
+  const onceMs = (windows.every(({ days }) => days.length === 0) ? 4 : 8) * DAY_MS
+  const later = new Set(machines.flatMap(({ group, after, window }) => (after && window ? [group] : [])))
+  return turnsMs + Math.max(onceMs, Math.min((1 + later.size) * onceMs, Math.floor(MOST_MACHINE_MS / machines.length)))
 }
 
 /** Machines that wait for days look after their slot of the lock so often: nothing comes of it here, and it took most of the time. */
