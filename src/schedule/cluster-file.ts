@@ -98,6 +98,10 @@ export const clusterFileSchema = z
     groups: z
       .record(z.string().regex(/^[a-z][a-z0-9-]{0,24}$/), z.union([z.int().min(1).max(MOST_MACHINES), groupSchema]))
       .describe('Machines that take turns to reboot, by the name of their group: how many, or more about them'),
+    apps: z
+      .record(z.string(), z.unknown().meta({ $ref: 'schedule.json#/properties/apps/additionalProperties' }))
+      .optional()
+      .describe('How the programs of units behave in the simulation, as in a schedule. Absent: all answer at once'),
     steps: z
       .array(z.unknown().meta({ $ref: 'schedule.json#/$defs/step' }))
       .optional()
@@ -116,12 +120,13 @@ type ClusterFile = z.infer<typeof clusterFileSchema>
 
 /** What a schedule says of the same cluster, to be checked as one. */
 export function scheduleOf(file: ClusterFile): object {
-  const { startsAt, steps = [] } = file
+  const { startsAt, apps, steps = [] } = file
   return {
     seatrial: 'schedule',
     version: 1,
     seed: 1,
     ...(startsAt !== undefined && { startsAt }),
+    ...(apps && { apps }),
     ...settingOf(file),
     steps,
   }
