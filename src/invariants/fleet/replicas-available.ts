@@ -1,6 +1,7 @@
 import { decide } from '../../fleet/placement/decide.ts'
 import type { Snapshot } from '../../fleet/snapshot.ts'
 import { nameInfo } from '../../fleet/unit-file/names.ts'
+import { answersWithinMs } from '../../machine/fleet.ts'
 import { held, type Invariant, violated } from '../invariant.ts'
 import { appliedOf } from '../history/applied.ts'
 import { eventsOf } from '../history/kinds.ts'
@@ -8,8 +9,10 @@ import { clock } from '../history/clock.ts'
 import { needsLock, underWay } from '../locks/overlap.ts'
 import { memoised } from '../history/memo.ts'
 import { hasItsMetadata } from '../rules/units.ts'
+import { copiesOf, endOf } from './copies.ts'
 import { fleetIdOf, registryAsOf, registryDuring, registryOf, unitOf } from './registry-history.ts'
 import { type Serving, servingOf } from './serving.ts'
+import { failedWords } from './why-not-run.ts'
 import { Spans } from '../history/spans.ts'
 import { countWhere, Timeline } from '../history/timeline.ts'
 import { grantOf, type Reboot, semaphoreAt, type View } from '../history/view.ts'
@@ -52,7 +55,7 @@ export const replicasAvailable: Invariant = {
       if (together.length <= limit) continue
       const units = together.map(({ unit, from }) => `${unit} (since ${clock(from)})`)
       return violated({
-        says: `Reboots had taken down ${together.length} instances of ${outage.template} at once: ${units.join(' and ')}, limit ${limit}.${adviceFor(together)}`,
+        says: `Reboots had taken down ${together.length} instances of ${outage.template} at once: ${units.join(' and ')}, limit ${limit}.${adviceFor(together)}${whyNotBack(view, together, outage.from)}`,
         at: outage.from,
         events: together.map(({ reboot }) => reboot.started.id),
       })
@@ -82,6 +85,24 @@ function adviceFor(together: readonly Outage[]): string {
   if (shared === undefined) return ''
   const [machine, { length, [0]: first }] = shared
   return ` ${length} of them shared ${machine}: Conflicts=${first?.template.replace('@', '@*')} keeps each on a machine of its own.`
+}
+
+/** Why an instance was still down at that moment, though the boot of the machine that took it down was good. */
+function whyNotBack(view: View, together: readonly Outage[], at: number): string {
+  const late = together.find(({ reboot }) => (reboot.ended?.at ?? Infinity) <= at)
+  if (late === undefined) return ''
+  const { unit, from } = late
+  const up = copiesOf(view).find(
+    (copy) => copy.unit === unit && copy.up.at >= from && copy.up.at <= at && endOf(copy) > at,
+  )?.up
+  if (up) {
+    const waitS = Math.round(answersWithinMs(view.tuning) / 1000)
+    return ` ${unit} had been starting on ${up.machine} since ${clock(up.at)}: a boot waits ${waitS} s for its answer, and a soak time holds the lock longer.`
+  }
+  const failed = eventsOf(view, 'unit.failed').findLast(
+    (event) => event.unit === unit && from <= event.at && event.at <= at,
+  )
+  return failed ? ` ${unit} had ${failedWords(failed)}.` : ''
 }
 
 /**

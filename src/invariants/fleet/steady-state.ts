@@ -17,7 +17,8 @@ import { canAnswer, servingOf } from './serving.ts'
 import { Spans } from '../history/spans.ts'
 import type { Reboot, View } from '../history/view.ts'
 import { conditionOf } from '../rules/conditions.ts'
-import { isSilent, whyNotRun } from './why-not-run.ts'
+import { isSilent } from './silence.ts'
+import { whyNotRun } from './why-not-run.ts'
 
 /** How long systemd lets a start take, unless the unit file says otherwise (DefaultTimeoutStartSec). */
 const START_MS = 90_000

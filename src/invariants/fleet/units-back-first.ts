@@ -17,7 +17,7 @@ import { copiesAt } from './copies.ts'
 import { hasPlaceFor, isPlain, isToHavePlace } from './places.ts'
 import { fleetIdOf, registryAsOf, registryDuring, sharesId } from './registry-history.ts'
 import { isUnusable } from './shown-units.ts'
-import { saysSilent } from './why-not-run.ts'
+import { saysSilent } from './silence.ts'
 
 /**
  * The next machine reboots as soon as this boot is good: if its units have yet to start, they are down on both. Only those are looked at that

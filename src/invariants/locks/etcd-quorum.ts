@@ -1,6 +1,6 @@
 import { majorityOf, membersOf } from '../../machine/topology.ts'
 import { type Invariant, each } from '../invariant.ts'
-import { since, underWay } from './overlap.ts'
+import { sinceWhen, underWay } from './overlap.ts'
 
 /** Members that a fault took down are not counted: the promise is about what the system does to itself. */
 export const etcdQuorum: Invariant = {
@@ -18,7 +18,7 @@ export const etcdQuorum: Invariant = {
       const apart =
         groups.length === 1 ? '' : ` Their reboot groups (${groups.join(', ')}) each have a lock of their own.`
       return {
-        says: `Voluntary reboots left ${members.length - down.length} of ${members.length} etcd members, below the majority of ${majorityOf(members.length)}: ${down.map(since).join(' and ')}.${apart}`,
+        says: `Voluntary reboots left ${members.length - down.length} of ${members.length} etcd members, below the majority of ${majorityOf(members.length)}: ${sinceWhen(down)}.${apart}`,
         at: reboot.started.at,
         events: down.map((each) => each.started.id),
       }

@@ -1,5 +1,5 @@
 import { type Invariant, each } from '../invariant.ts'
-import { since, underWay } from './overlap.ts'
+import { sinceWhen, underWay } from './overlap.ts'
 import { groupsOf } from '../../machine/topology.ts'
 
 /** A cluster or a group of one machine is left out: it cannot reboot without all of it rebooting. */
@@ -25,7 +25,7 @@ export const neverAllRebooting: Invariant = {
       if (!crowd) return undefined
       const involved = together.filter((other) => crowd.ids.includes(other.machine))
       return {
-        says: `All ${crowd.ids.length} machines of ${crowd.name} were rebooting at once: ${involved.map(since).join(' and ')}.`,
+        says: `All ${crowd.ids.length} machines of ${crowd.name} were rebooting at once: ${sinceWhen(involved)}.`,
         at: reboot.started.at,
         events: involved.map((each) => each.started.id),
       }

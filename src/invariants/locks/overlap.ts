@@ -68,5 +68,10 @@ function freed(view: View, one: Reboot, other: Reboot): boolean {
   )
 }
 
-/** `m0 (since 00:41.2)` */
-export const since = (reboot: Reboot): string => `${reboot.machine} (since ${clock(reboot.started.at)})`
+const MOST_NAMED = 5
+
+/** `m0 (since 00:41.2) and m1 (since 00:43.0)`; of many the first few. */
+export function sinceWhen(reboots: readonly Reboot[]): string {
+  const named = reboots.slice(0, MOST_NAMED).map(({ machine, started }) => `${machine} (since ${clock(started.at)})`)
+  return [...named, ...(reboots.length > MOST_NAMED ? [`${reboots.length - MOST_NAMED} more`] : [])].join(' and ')
+}

@@ -1,6 +1,6 @@
 import { type Invariant, each } from '../invariant.ts'
 import { memoised } from '../history/memo.ts'
-import { since, needsLock, underWay } from './overlap.ts'
+import { sinceWhen, needsLock, underWay } from './overlap.ts'
 import { countWhere } from '../history/timeline.ts'
 import { grantOf, type Reboot, semaphoreAt, type Version, type View } from '../history/view.ts'
 
@@ -16,7 +16,7 @@ export const rebootLimit: Invariant = {
       const limit = limitFor(view, reboot, together)
       if (together.length <= limit) return undefined
       return {
-        says: `${together.length} machines rebooted at once: ${together.map(since).join(' and ')}, limit ${limit}.`,
+        says: `${together.length} machines rebooted at once: ${sinceWhen(together)}, limit ${limit}.`,
         at: reboot.started.at,
         events: together.map((each) => each.started.id),
       }

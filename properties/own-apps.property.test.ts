@@ -1,0 +1,61 @@
+// What a run says of the apps that people bring, on the cluster of their file.
+
+import { expect, test } from '@jest/globals'
+import { runTrialNow } from '../src/harness/trial.ts'
+import { reference } from '../src/machine/reference.ts'
+import { parseSchedule } from '../src/schedule/codec.ts'
+import { simWorld } from '../src/worlds/sim/sim-world.ts'
+
+function verdictOf(id: string, steps: readonly object[], more: object = {}) {
+  const groups = { etcd: { machines: 1, channel: false }, app: { machines: 2, channel: false, units: {} } }
+  const schedule = parseSchedule(JSON.stringify({ seatrial: 'cluster', version: 1, groups, steps, ...more }))
+  return runTrialNow(simWorld, schedule, reference).judgement.invariants.find((each) => each.id === id)?.verdict
+}
+
+const start = (unit: string, command: string) => ({
+  ...{ when: { at: 0 }, do: 'start-unit', machine: 'app-1', unit },
+  file: `[Service]\nExecStart=${command}\n[X-Fleet]\nConflicts=web@*.service\n`,
+})
+const ask = (machine: string, at: number) => ({ when: { at }, do: 'ask-reboot', machine })
+const saying = (says: RegExp) => ({ kind: 'violated', violation: { says: expect.stringMatching(says) } })
+
+test('a container that publishes nothing has run, though it was silent while its image came', () => {
+  expect(verdictOf('steady-state', [start('worker.service', '/usr/bin/docker run --rm worker')])?.kind).toBe('holds')
+})
+
+test('one that publishes a port on which it never answers has not, however it ends', () => {
+  const web = start('web.service', '/usr/bin/docker run --rm -p 80:80 web')
+  const apps = { web: { port: 81 } }
+  const stop = { when: { at: 120_000 }, do: 'stop-unit', machine: 'app-1', unit: web.unit }
+  expect(verdictOf('steady-state', [web], { apps })).toMatchObject({ why: expect.stringMatching(/has not answered$/) })
+  expect(verdictOf('steady-state', [web, stop], { apps })).toMatchObject({
+    why: expect.stringMatching(/^web.service was stopped on app-\d before it had run or answered$/),
+  })
+})
+
+const replicas = (command: string) => [1, 2].map((instance) => start(`web@${instance}.service`, command))
+const inTurn = [
+  ask('app-1', 300_000),
+  { ...ask('app-2', 0), when: { on: 'boot.good', machine: 'app-1', plusMs: 1_000 } },
+]
+
+test('an app that starts for longer than a boot waits is named, with what helps', () => {
+  const steps = [...replicas('/usr/bin/docker run --rm -p 80:80 web'), ...inTurn]
+  const apps = { web: { answersAfterMs: 240_000 } }
+  expect(verdictOf('replicas-available', steps, { apps })).toMatchObject(
+    saying(/had been starting on app-1 since .*: a boot waits 90 s for its answer, and a soak time holds/),
+  )
+  const groups = { etcd: { machines: 1, channel: false }, app: { machines: 2, channel: false, units: {}, soak: '5m' } }
+  expect(verdictOf('replicas-available', steps, { apps, groups })?.kind).toBe('holds')
+})
+
+test('and so is one that fails after the reboot', () => {
+  const steps = [...replicas('/usr/bin/docker run --name web -p 80:80 web'), ...inTurn]
+  expect(verdictOf('replicas-available', steps)).toMatchObject(saying(/had failed on app-1 \(exit-code\): .*in use/))
+})
+
+test('of many machines that reboot at once a few are named', () => {
+  const groups = { app: { machines: 40, channel: false, strategy: 'reboot' } }
+  const steps = Array.from({ length: 40 }, (_, index) => ask(`app-${index + 1}`, 0))
+  expect(verdictOf('never-all-rebooting', steps, { groups })).toMatchObject(saying(/^All 40 .{100,250} and 35 more\.$/))
+})

@@ -1,0 +1,50 @@
+// What machines say in the registry of units that have a way to answer, and do not.
+
+import { decodeUnitState } from '../../fleet/registry/codecs.ts'
+import { ifReadable } from '../../fleet/registry/fields.ts'
+import { STATES } from '../../fleet/registry/keys.ts'
+import { parseKey } from '../../fleet/registry/parse-key.ts'
+import type { EventOf } from '../../history/event.ts'
+import { eventsAmong } from '../history/kinds.ts'
+import { memoised } from '../history/memo.ts'
+import type { View, Write } from '../history/view.ts'
+
+interface Place {
+  readonly unit: string
+  readonly machine: string
+}
+
+const stateIn = ({ key, value }: EventOf<'store.put'>, { unit, machine }: Place) =>
+  ifReadable(() => decodeUnitState(key, unit, machine, value))
+
+/** Whether a machine says by this write of a unit's state that the unit does not answer. */
+export const saysSilent = (put: EventOf<'store.put'>, place: Place): boolean => stateIn(put, place)?.silent === true
+
+/**
+ * A machine has said so of the unit, and none has taken that back. A container is silent while its image is pulled: only once it runs is it
+ * known that it has nothing to answer with.
+ */
+export const isSilent = (view: View, unit: string): boolean => silentUnits(view).has(unit)
+
+const silentUnits = memoised((view): ReadonlySet<string> => {
+  const [silent, cleared] = [new Set<string>(), new Set<string>()]
+  const writes = eventsAmong(view, 'store.put', 'store.deleted').filter(({ key }) => key.startsWith(STATES))
+  for (const [key, its] of Map.groupBy(writes, (write) => write.key)) {
+    if (!its.some((write) => write.kind === 'store.put' && write.value.includes('"silent"'))) continue
+    const place = parseKey(key)
+    if (place?.kind !== 'state') continue
+    for (const [index, write] of its.entries()) {
+      if (write.kind !== 'store.put' || !saysSilent(write, place)) continue
+      silent.add(place.unit)
+      if (runsOn(view, place, its[index + 1], its[index + 2])) cleared.add(place.unit)
+    }
+  }
+  return new Set([...silent].filter((unit) => !cleared.has(unit)))
+})
+
+/** Whether the write says that the unit runs and is not silent, and stands for a while: one that just ends is not silent either. */
+function runsOn({ endedAt, tuning }: View, place: Place, write: Write | undefined, next: Write | undefined): boolean {
+  if (write?.kind !== 'store.put' || (next?.at ?? endedAt) - write.at < tuning.callTimeoutMs) return false
+  const state = stateIn(write, place)
+  return state?.active === 'active' && state.silent !== true && state.early !== true
+}
