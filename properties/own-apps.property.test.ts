@@ -19,11 +19,16 @@ const start = (unit: string, command: string) => ({
 const ask = (machine: string, at: number) => ({ when: { at }, do: 'ask-reboot', machine })
 const saying = (says: RegExp) => ({ kind: 'violated', violation: { says: expect.stringMatching(says) } })
 
-test('a container that publishes nothing has run, though it was silent while its image came', () => {
-  expect(verdictOf('steady-state', [start('worker.service', '/usr/bin/docker run --rm worker')])?.kind).toBe('holds')
+test.each([
+  ['a container that publishes nothing, and was silent while its image came', '/usr/bin/docker run --rm worker'],
+  ['such a one with a command after its start', '/usr/bin/docker run --rm worker\nExecStartPost=/usr/bin/sleep 40'],
+  ['a compose file', '/usr/bin/docker compose -f /opt/shop.yaml up\nExecStartPre=/usr/bin/docker compose pull'],
+  ['one that follows the engine', '/bin/sh -c "docker events"'],
+])('%s has run', (_, command) => {
+  expect(verdictOf('steady-state', [start('worker.service', command)])?.kind).toBe('holds')
 })
 
-test('one that publishes a port on which it never answers has not, however it ends', () => {
+test('a container that publishes a port on which it never answers has not, however it ends', () => {
   const web = start('web.service', '/usr/bin/docker run --rm -p 80:80 web')
   const apps = { web: { port: 81 } }
   const stop = { when: { at: 120_000 }, do: 'stop-unit', machine: 'app-1', unit: web.unit }

@@ -33,18 +33,17 @@ const silentUnits = memoised((view): ReadonlySet<string> => {
     if (!its.some((write) => write.kind === 'store.put' && write.value.includes('"silent"'))) continue
     const place = parseKey(key)
     if (place?.kind !== 'state') continue
-    for (const [index, write] of its.entries()) {
-      if (write.kind !== 'store.put' || !saysSilent(write, place)) continue
-      silent.add(place.unit)
-      if (runsOn(view, place, its[index + 1], its[index + 2])) cleared.add(place.unit)
-    }
+    const first = its.findIndex((write) => write.kind === 'store.put' && saysSilent(write, place))
+    if (first === -1) continue
+    silent.add(place.unit)
+    if (its.some((write, index) => index > first && runsOn(view, place, write, its[index + 1]))) cleared.add(place.unit)
   }
   return new Set([...silent].filter((unit) => !cleared.has(unit)))
 })
 
 /** Whether the write says that the unit runs and is not silent, and stands for a while: one that just ends is not silent either. */
-function runsOn({ endedAt, tuning }: View, place: Place, write: Write | undefined, next: Write | undefined): boolean {
-  if (write?.kind !== 'store.put' || (next?.at ?? endedAt) - write.at < tuning.callTimeoutMs) return false
+function runsOn({ endedAt, tuning }: View, place: Place, write: Write, next: Write | undefined): boolean {
+  if (write.kind !== 'store.put' || (next?.at ?? endedAt) - write.at < tuning.callTimeoutMs) return false
   const state = stateIn(write, place)
   return state?.active === 'active' && state.silent !== true && state.early !== true
 }

@@ -43,6 +43,9 @@ export function programsOf(parts: ProgramParts): Launch {
     if (image === undefined && (name === '' || ownSpec(specs, program)?.missing)) return undefined
     const inner = unwrapped(name, order)
     if (inner) return launch({ ...order, ...inner }, place, watcher)
+    if (name === 'docker' && APART_FROM_ENGINE.has(argv[1] ?? '')) {
+      return launch({ ...order, argv: [`docker ${argv[1]}`, ...argv.slice(2)] }, place, watcher)
+    }
     if (name === 'docker') return new DockerClient(order, { engine: parts.engine(), launch }, watcher)
     if (SHELLS.has(name)) {
       const script = scriptOf(argv)
@@ -56,6 +59,9 @@ export function programsOf(parts: ProgramParts): Launch {
   }
   return launch
 }
+
+/** Commands of `docker` that are unknown programs here: a plugin, whose file nobody reads, and those that follow for ever. */
+const APART_FROM_ENGINE: ReadonlySet<string> = new Set(['compose', 'events', 'stats'])
 
 const SHELLS: ReadonlySet<string> = new Set(['sh', 'bash', 'dash', 'ash', 'zsh'])
 
