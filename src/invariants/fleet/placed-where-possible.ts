@@ -2,11 +2,12 @@ import type { Job, Snapshot } from '../../fleet/snapshot.ts'
 import type { Unit } from '../../fleet/unit.ts'
 import type { MachineId } from '../../history/event.ts'
 import { clock } from '../history/clock.ts'
+import { goneIn } from '../history/gone.ts'
 import { hasQuorum } from '../history/quorum.ts'
 import { cameToRest, settlingOf, toleratedMs } from '../history/settling.ts'
 import { each, held, type Invariant } from '../invariant.ts'
 import { hasPlaceFor, isPlain, isToHavePlace } from './places.ts'
-import { registryDuring } from './registry-history.ts'
+import { fleetIdOf, registryDuring } from './registry-history.ts'
 
 /**
  * Told are only cases that are plain: with units that replace others or cannot be read, whether there is a place is the engine's
@@ -26,9 +27,12 @@ export const placedWherePossible: Invariant = {
     const seen = since < settle.at ? [] : registryDuring(view, since, judged.at)
     const last = seen.at(-1)
     if (!last || !seen.every((registry) => registry.leader && isPlain(registry))) return held(0)
+    // one that is gone stays in the registry until its lease ends, and nobody waits for that if it was the last
+    const gone = new Set([...goneIn(view)].map((machine) => fleetIdOf(view, machine)))
+    const present = [...last.machines.keys()].filter((id) => !gone.has(id))
     return each([...last.jobs.values()].filter(isToBePlaced), ({ name }) => {
       if (!seen.every(({ jobs }) => isWaiting(jobs.get(name)))) return undefined // so no machine need be looked at
-      const free = [...last.machines.keys()].find((id) => seen.every((registry) => couldTake(registry, name, id)))
+      const free = present.find((id) => seen.every((registry) => couldTake(registry, name, id)))
       if (free === undefined) return undefined
       return {
         says: `${name} was on no machine at ${clock(judged.at)}, and ${free} could take it.`,

@@ -51,16 +51,18 @@ export function* killsIn(view: View): Generator<EventOf<'unit.state'>> {
   }
 }
 
-/** systemd itself ends what has run for long enough or is too long in starting, and stops units for the sake of others. */
+/** systemd itself ends what has run for long enough or fails to start, and stops units for the sake of others. */
 export const isSystemdsOwn = (view: View, stop: Stop): boolean =>
   unitOf(view, stop.unit, stop.hash)?.options.some(({ name }) => name === 'RuntimeMaxSec') === true ||
-  startTimedOut(view, stop) ||
+  startFailed(view, stop) ||
   isStoppedForAnother(view, stop)
 
-function startTimedOut(view: View, stop: Stop): boolean {
+/** It took too long, or a command after the start failed. */
+function startFailed(view: View, stop: Stop): boolean {
   const shown = [...statesOn(view, placeOf(stop)).between(stop.up.at - CLOCK_SLACK_MS, stop.at)]
   if (shown.some(({ active }) => active === 'active')) return false
-  return failedOn(view, placeOf(stop)).firstFrom(stop.at)?.result === 'timeout'
+  const result = failedOn(view, placeOf(stop)).firstFrom(stop.at)?.result
+  return result === 'timeout' || (result === 'exit-code' && shown.some(({ sub }) => sub === 'start-post'))
 }
 
 /** What systemd shows while it stops a unit. */
