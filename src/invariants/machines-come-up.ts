@@ -4,6 +4,7 @@ import { bootedWell } from './history/booted-well.ts'
 import { registryDuring, sharesId } from './fleet/registry-history.ts'
 import { held, type Invariant, undecided, violated } from './invariant.ts'
 import { placeOf } from './fleet/by-subject.ts'
+import { busyWithItself } from './fleet/own-commands.ts'
 import { isStartingOrStopping } from './fleet/shown-units.ts'
 import { goneIn } from './history/gone.ts'
 import { eventsOf, hasSlots } from './history/kinds.ts'
@@ -33,7 +34,7 @@ export const machinesComeUp: Invariant = {
     const present = view.topology.machines.filter(
       (machine) => !goneIn(view).has(machine.id) && !sharesId(view, machine.id) && !needsLostStore(view, machine),
     )
-    for (const { id } of present) {
+    for (const { id, fleet } of present) {
       if (bootedWell(view, id) !== undefined) continue
       const trace = traceOf(view, id)
       const good = trace.findLast(({ kind }) => kind === 'boot.good')
@@ -42,6 +43,8 @@ export const machinesComeUp: Invariant = {
       const rebooted = trace.findLast((event) => event.kind === 'reboot.started')
       const chanceMs = judged.at - Math.max(settle.at, rebooted?.at ?? 0)
       if (hasSlots(view) ? chanceMs >= toleratedMs(view) : waitsForNothing(view, id, settling)) {
+        const own = fleet && busyWithItself(view, settling) // a boot waits for the cluster's units
+        if (own !== undefined) return undecided(`${says}; ${own}`)
         return violated({ says: `${says}.`, at: judged.at, events: last ? [last.id] : [] })
       }
       if (waitOf(view, id)?.forGood === false) early = true

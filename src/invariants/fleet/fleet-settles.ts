@@ -4,6 +4,7 @@ import { eventSince, fleetAtEnd, type Gone, goneAtEnd, judgeAtEnd } from './flee
 import { FleetState } from './fleet-state.ts'
 import { held, type Invariant, undecided, violated } from '../invariant.ts'
 import { clock } from '../history/clock.ts'
+import { busyWithItself } from './own-commands.ts'
 import { plainlyWrong } from './plainly-wrong.ts'
 import { everyUnitOf, registryOf } from './registry-history.ts'
 import { toleratedMs } from '../history/settling.ts'
@@ -29,6 +30,8 @@ export const fleetSettles: Invariant = {
           ? held(placeable(view))
           : violated({ says: `${wrong}, though nothing more was to happen.`, at: judged.at, events: [judged.id] })
       }
+      const own = busyWithItself(view, { settle, judged })
+      if (own !== undefined) return undecided(own)
       const { pending, busySince } = pendingFrom(view, settle.at, gone)
       const [oldest] = [...pending].toSorted((a, b) => a[1] - b[1])
       if (oldest === undefined) return held(placeable(view))

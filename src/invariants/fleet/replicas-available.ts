@@ -1,7 +1,6 @@
 import { decide } from '../../fleet/placement/decide.ts'
 import type { Snapshot } from '../../fleet/snapshot.ts'
 import { nameInfo } from '../../fleet/unit-file/names.ts'
-import { answersWithinMs } from '../../machine/fleet.ts'
 import { held, type Invariant, violated } from '../invariant.ts'
 import { appliedOf } from '../history/applied.ts'
 import { eventsOf } from '../history/kinds.ts'
@@ -96,8 +95,7 @@ function whyNotBack(view: View, together: readonly Outage[], at: number): string
     (copy) => copy.unit === unit && copy.up.at >= from && copy.up.at <= at && endOf(copy) > at,
   )?.up
   if (up) {
-    const waitS = Math.round(answersWithinMs(view.tuning) / 1000)
-    return ` ${unit} had been starting on ${up.machine} since ${clock(up.at)}: a boot waits ${waitS} s for its answer, and a soak time holds the lock longer.`
+    return ` ${unit} had been starting on ${up.machine} since ${clock(up.at)}, for longer than a boot waits for an answer: a soak time holds the lock longer.`
   }
   const failed = eventsOf(view, 'unit.failed').findLast(
     (event) => event.unit === unit && from <= event.at && event.at <= at,
