@@ -183,6 +183,7 @@ class Manager implements RunningManager {
     if (!unit.leaving || !unit.run.atRest || this.#units.get(name) !== unit) return
     this.#units.delete(name)
     this.#deadlines.forget(name)
+    this.#jobs.forget(unit)
     yield* unit.run.retire()
     const next = this.#next.get(name)
     this.#next.delete(name)

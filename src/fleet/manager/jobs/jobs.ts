@@ -81,6 +81,11 @@ export class Jobs {
     yield* this.#take(plan)
   }
 
+  /** The unit is gone. The end of another one may have asked for its start at the last moment, which would never be over. */
+  forget(unit: LoadedUnit): void {
+    if (this.#jobs.get(unit.name)?.unit === unit) this.#jobs.delete(unit.name)
+  }
+
   /** To be called whenever a unit has changed. */
   *look(): Program<void> {
     if (this.#links.units.size === 0 && this.#jobs.size === 0) return
