@@ -1,9 +1,11 @@
 // "Is my policy safe?", asked of a hunt. Real windows open once a day or once a week, and a run lasts hours.
 
 import { describe, expect, test } from '@jest/globals'
+import { SAMPLE_UNITS } from '../src/actions/unit-pool.ts'
 import { drawn } from '../src/harness/draws.ts'
 import type { HuntOptions } from '../src/harness/hunt.ts'
 import { everyOne } from '../src/harness/small-scope/clusters.ts'
+import { operationsOn } from '../src/harness/small-scope/operations.ts'
 import { runTrialNow } from '../src/harness/trial.ts'
 import { reference } from '../src/machine/reference.ts'
 import { startsAtOpenings } from '../src/schedule/own-calendar.ts'
@@ -92,6 +94,13 @@ describe('no drawn step takes away what a policy rests on', () => {
   test('its windows, where locks are not enough', () => {
     expect(configured(APART).filter(({ window, strategy = 'off' }) => window ?? strategy !== 'off')).toEqual([])
     expect(configured({ etcd: { machines: 3, window: 'Sun 02:00 2h' } }).some(({ window }) => window)).toBe(true)
+  })
+
+  test('nor does one of every short schedule', () => {
+    const cluster = clusterOf(APART)
+    const changes = operationsOn(cluster, SAMPLE_UNITS.in(cluster.topology)).filter((step) => step.do === 'configure')
+    expect(changes.length).toBeGreaterThan(0)
+    expect(changes.filter(({ window, strategy = 'off' }) => window ?? strategy !== 'off')).toEqual([])
   })
 
   test('the order of its groups', () => {

@@ -2,19 +2,19 @@
 // where the policy rests on those: that it is unsafe without them is no find.
 
 import { type MachineSpec, machineOf, strategyOf, type Topology } from '../machine/topology.ts'
-import type { Schedule, Step } from './schedule.ts'
+import type { Operation, Schedule } from './schedule.ts'
 
 export function withItsPolicy(schedule: Schedule): Schedule {
   const { topology, steps } = schedule
-  const restsOnLocks = locksSuffice(topology)
-  const undoes = (step: Step): boolean => {
-    if (step.do !== 'configure') return false
-    const { window, strategy = 'off', machine } = step
-    if (!restsOnLocks) return window !== undefined || strategy !== 'off'
-    // a FleetLock server knows of no order
-    return strategy === 'fleetlock' && machineOf(topology, machine)?.after !== undefined
-  }
-  return steps.some(undoes) ? { ...schedule, steps: steps.filter((step) => !undoes(step)) } : schedule
+  return { ...schedule, steps: steps.filter((step) => !undoesPolicy(step, topology)) }
+}
+
+export function undoesPolicy(step: Operation, topology: Topology): boolean {
+  if (step.do !== 'configure') return false
+  const { window, strategy = 'off', machine } = step
+  if (!locksSuffice(topology)) return window !== undefined || strategy !== 'off'
+  // a FleetLock server knows of no order
+  return strategy === 'fleetlock' && machineOf(topology, machine)?.after !== undefined
 }
 
 /** Whether machines may reboot at any time: the members of etcd share one lock, and nobody who has a lock to share passes it by. */

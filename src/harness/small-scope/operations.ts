@@ -7,6 +7,7 @@ import { LADDER } from '../../actions/versions.ts'
 import type { Setting } from '../../machine/setting.ts'
 import type { Topology } from '../../machine/topology.ts'
 import { kinds, notApplicable, referencesIn, simplerSteps } from '../../schedule/kinds.ts'
+import { undoesPolicy } from '../../schedule/own-policy.ts'
 import type { Operation, Step } from '../../schedule/schedule.ts'
 
 /** Enough to come across every choice of a kind in a cluster of three. */
@@ -26,6 +27,7 @@ export function operationsOn(setting: Setting, units: UnitPool): readonly Operat
       .sample(arbitrary, { seed: 1, numRuns: SAMPLES })
       .map((operation) => lastingLong(operation, setting))
       .filter((operation) => isAboutSomebody(operation, setting.topology) && !isAboutLater(operation))
+      .filter((operation) => !undoesPolicy(operation, setting.topology))
     const forms = distinct(drawn)
     return forms.length > MOST_FORMS ? distinct(forms.map((form) => plainest(form, setting.topology))) : forms
   })
