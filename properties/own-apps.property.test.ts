@@ -38,6 +38,12 @@ test('a container that publishes a port on which it never answers has not, howev
   })
 })
 
+test('one that is taken back while its image comes has not had its time', () => {
+  const web = start('web.service', '/usr/bin/docker run --rm -p 80:80 web')
+  const stop = { when: { at: 2_000 }, do: 'stop-unit', machine: 'app-1', unit: web.unit }
+  expect(verdictOf('steady-state', [web, stop])?.kind).toBe('holds')
+})
+
 const replicas = (command: string) => [1, 2].map((instance) => start(`web@${instance}.service`, command))
 const inTurn = [
   ask('app-1', 300_000),

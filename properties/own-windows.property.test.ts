@@ -74,7 +74,7 @@ describe('an unsafe policy is found', () => {
   })
 })
 
-test('windows that are apart do not keep an operator off, and hold without one', () => {
+test('windows that are apart do not keep an operator off; without one the hunt goes on, and machines reboot', () => {
   expect(minimumOf(APART).kinds).toContain('operator-reboot')
   const outcome = hunted(APART, { without: ['operator-reboot', 'set-clock'] })
   expect(outcome.kind).toBe('held')

@@ -130,8 +130,11 @@ function hadItsTime(view: View, name: string): boolean {
   return from !== undefined
 }
 
+/** To end when it is asked to, as for a reboot, is no failure. */
 const hasFailed = (view: View, name: string, from: number, until: number): boolean =>
-  eventsAmong(view, 'unit.failed', 'unit.down').some(({ unit, at }) => unit === name && from <= at && at <= until)
+  eventsAmong(view, 'unit.failed', 'unit.down').some(
+    (event) => event.unit === name && from <= event.at && event.at <= until && !('asked' in event && event.asked),
+  )
 
 /** A machine had been found for it by then. */
 function couldRun(view: View, name: string, at: number): boolean {

@@ -13,7 +13,8 @@ export function whyNotRun(view: View, unit: string): string {
   const task = last('unit.task-failed')
   if (task) return `has not run: ${task.machine} could not ${task.task} it (${task.why})`
   const ended = last('unit.down')
-  if (ended && !ended.asked) return `ended by itself on ${ended.machine}: ${ended.how}`
+  const isStopped = ended?.asked === true || ended?.how === KILLED
+  if (ended && !isStopped) return `ended by itself on ${ended.machine}: ${ended.how}`
   const shown = last('unit.state')
   if (shown?.active === 'active') return `runs on ${shown.machine} and has not answered`
   if (ended) return `was stopped on ${ended.machine} before it had run or answered`
@@ -25,6 +26,9 @@ export function whyNotRun(view: View, unit: string): string {
   if (homeless) return `has not run: no machine can take it (${reasons(homeless.why)})`
   return 'has not run: no machine was to run it'
 }
+
+/** As a fence does it, without asking. */
+const KILLED = 'killed by SIGKILL'
 
 export const failedWords = ({ machine, result, says }: EventOf<'unit.failed'>): string =>
   `failed on ${machine} (${result})${says === '' ? '' : `: ${says}`}`
