@@ -30,6 +30,13 @@ test('a release reaches all machines within two checks, one machine after the ot
   expect(left).toEqual({ median: 0, most: 0 })
 })
 
+test('a channel of one’s own gets it as soon', () => {
+  expect(appOf(planned(pool({ channel: 'lts' }))).all.most).toBeLessThan(2 * 3_600_000)
+  expect(
+    planned(pool({ channel: 'lts', strategy: 'reboot', window: { start: '04:00', length: '1h' } })).broken,
+  ).toHaveProperty(['never-all-rebooting'])
+})
+
 test('with a window machines wait for it, and too short a one leaves some behind', () => {
   const day = 24 * 3_600_000
   expect(appOf(planned(pool({ window: { start: '04:00', length: '1h' } }))).all.most).toBeGreaterThan(2 * 3_600_000)

@@ -104,6 +104,8 @@ function published(topology: Topology): readonly Step[] {
   const [first, ...later] = CHANNEL_ORDER.slice(0, 1 + CHANNEL_ORDER.findLastIndex((channel) => followed.has(channel)))
   const own = [...followed].filter((channel) => !CHANNEL_ORDER.includes(channel))
   return [
+    // a server begins with alpha, beta and stable alone
+    ...own.map((channel): Step => ({ when: { at: 0 }, do: 'add-channel', channel })),
     ...[...(first === undefined ? [] : [first]), ...own].map((channel): Step => ({
       when,
       do: 'publish',
