@@ -92,7 +92,8 @@ function printHeld(tally: HuntTally, until: string, own: OwnPromises): void {
   const { undecided, waiting } = tally
   if (undecided > waiting)
     print(
-      `${paint.yellow('undecided')} ${undecided - waiting} schedules did not settle, or said nothing for another reason`,
+      `${paint.yellow('undecided')} ${count(undecided - waiting, 'schedule')} did not settle, or said nothing for another reason`,
     )
-  if (waiting > 0) print(`${paint.dim('waiting')}  in ${waiting} schedules machines still waited to reboot at the end`)
+  if (waiting > 0)
+    print(`${paint.dim('waiting')}  in ${count(waiting, 'schedule')} machines still waited to reboot at the end`)
 }

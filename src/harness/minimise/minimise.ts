@@ -96,11 +96,7 @@ export function minimise(
   if (!keepTopology) plainestStory(own)
   exhaust(own, stages)
   if (own.spent) return endOf(own)
-  if (keepTopology) {
-    const calm = anyDay ? own.fromFirstOf(askedAtOpenings(own.best)) : undefined
-    if (calm) exhaust(calm, stages)
-    return endOf(calm && isNoWorse(calm, own) ? calm : own)
-  }
+  if (keepTopology) return endOf((anyDay ? onCalmDay(own, stages) : undefined) ?? own)
   const common = keepFiles ? undefined : fromCommonBeginning(own, firstFind, stages)
   if (common && isNoWorse(common, own)) return endOf(common)
   ownStories(own, keepFiles)
@@ -125,6 +121,16 @@ function fromCommonBeginning(
   if (!search.spent) smallerStories(search)
   exhaust(search, [...stages, ...shortening(false)])
   return search
+}
+
+/** A search to its end in which machines are only asked to reboot; undefined: that breaks nothing, or takes more steps. */
+function onCalmDay(own: Search, stages: readonly Stage[]): Search | undefined {
+  const calm = own.fromFirstOf(askedAtOpenings(own.best))
+  if (calm === undefined) return undefined
+  exhaust(calm, [[dropChunks], [dropSingles]])
+  if (calm.best.steps.length > own.best.steps.length) return undefined
+  exhaust(calm, stages)
+  return isNoWorse(calm, own) ? calm : undefined
 }
 
 function isNoWorse(common: Search, own: Search): boolean {
