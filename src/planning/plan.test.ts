@@ -51,6 +51,7 @@ test('a release waits for the end of a blackout, and other weeks know of none', 
   expect(appOf(ordinary).all.most).toBeLessThan(day)
   expect(freezes).toEqual([{ dates: '2026-01-06..2026-01-08', allMs: expect.any(Number) }])
   expect(Math.floor(freezes[0]!.allMs / day)).toBe(3)
+  expect(planned(pool({ blackout: ['2026-01-06'], strategy: 'off' })).freezes).toMatchObject([{ allMs: Infinity }])
 })
 
 test('a machine that boots slowly holds up the others', () => {

@@ -92,7 +92,7 @@ export function* plan(
     const times = arrivedIn(gone.length + index).flatMap(({ machine, afterMs = Infinity }) =>
       reached.has(machine) ? [afterMs] : [],
     )
-    return { dates, allMs: lastDayOf(dates, topology).skippedMs + Math.max(...times) }
+    return { dates, allMs: lastDayOf(dates, topology).skippedMs + (times.length === 0 ? Infinity : Math.max(...times)) }
   })
 
   const broken: Record<string, number> = {}
