@@ -35,16 +35,17 @@ interface Edges {
 
 /** @param rebootMs who begins a reboot as a window closes is away for so much longer */
 function edgesIn(topology: Topology, rebootMs: number): Edges {
-  const [hours, weeks] = [differentHours(topology), weeksOf(topology)]
-  const edges = (side: keyof Span): readonly number[] => {
-    const within = (week: Span) =>
-      hours
-        .flatMap((each) => spansOf(each, week).map((span) => span[side]))
-        .filter((at) => week.from <= at && at < week.to)
-    return [...new Set(weeks.flatMap(within))].toSorted((one, other) => one - other)
-  }
+  const weeks = weeksOf(topology)
+  // worked out once: where windows are staggered, each machine has its own
+  const spans = differentHours(topology).map((hours) =>
+    weeks.flatMap(({ from, to }) => spansOf(hours, { from: from - rebootMs, to })),
+  )
+  const edges = (side: keyof Span): readonly number[] =>
+    [...new Set(spans.flat().map((span) => span[side]))]
+      .filter((at) => weeks.some(({ from, to }) => from <= at && at < to))
+      .toSorted((one, other) => one - other)
   const whoMay = (at: number): string =>
-    hours.map((each) => spansOf(each, { from: at - rebootMs, to: at + 1 }).some(({ from }) => from <= at)).join()
+    spans.flatMap((its, index) => (its.some(({ from, to }) => from <= at && at <= to + rebootMs) ? index : [])).join()
   return { openings: [...Map.groupBy(edges('from'), whoMay).values()], closings: edges('to') }
 }
 
