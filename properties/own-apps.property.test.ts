@@ -54,7 +54,7 @@ test('an app that starts for longer than a boot waits is named, with what helps'
   const steps = [...replicas('/usr/bin/docker run --rm -p 80:80 web'), ...inTurn]
   const apps = { web: { answersAfterMs: 240_000 } }
   expect(verdictOf('replicas-available', steps, { apps })).toMatchObject(
-    saying(/had been starting on app-1 since .*, for longer than a boot waits for an answer: a soak time holds/),
+    saying(/had been starting on app-1 since .*, and the boot of app-1 did not wait for its answer: a soak time holds/),
   )
   const groups = { etcd: { machines: 1, channel: false }, app: { machines: 2, channel: false, units: {}, soak: '5m' } }
   expect(verdictOf('replicas-available', steps, { apps, groups })?.kind).toBe('holds')

@@ -90,12 +90,12 @@ function adviceFor(together: readonly Outage[]): string {
 function whyNotBack(view: View, together: readonly Outage[], at: number): string {
   const late = together.find(({ reboot }) => (reboot.ended?.at ?? Infinity) <= at)
   if (late === undefined) return ''
-  const { unit, from } = late
+  const { unit, from, reboot } = late
   const up = copiesOf(view).find(
     (copy) => copy.unit === unit && copy.up.at >= from && copy.up.at <= at && endOf(copy) > at,
   )?.up
   if (up) {
-    return ` ${unit} had been starting on ${up.machine} since ${clock(up.at)}, for longer than a boot waits for an answer: a soak time holds the lock longer.`
+    return ` ${unit} had been starting on ${up.machine} since ${clock(up.at)}, and the boot of ${reboot.machine} did not wait for its answer: a soak time holds the lock longer.`
   }
   const failed = eventsOf(view, 'unit.failed').findLast(
     (event) => event.unit === unit && from <= event.at && event.at <= at,
