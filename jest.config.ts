@@ -29,6 +29,8 @@ const common = {
 const config: Config = {
   // jest would leave one core idle, which is half of a small machine
   maxWorkers: '100%',
+  // A worker keeps the modules of every file that it has run. To collect such a heap stops it for seconds, in tests that measure time too.
+  workerIdleMemoryLimit: '1GB',
   testSequencer: '<rootDir>/scripts/test-order.js',
   // Jest does not look at a project's own.
   testTimeout: 300_000,
