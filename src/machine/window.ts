@@ -21,6 +21,9 @@ export type Hours = Pick<MachineSpec, 'window' | 'timeZone' | 'blackout'>
 /** Whether there are times at which the machine may not reboot by itself. */
 export const hasHours = ({ window, blackout = [] }: Hours): boolean => window !== undefined || blackout.length > 0
 
+/** Whose clocks its window goes by. */
+export const zoneOf = ({ window, timeZone = 'UTC' }: Hours): string => window?.zone ?? timeZone
+
 /** What the calendar shows when a run begins that does not say: a Monday, at midnight UTC. */
 const STARTS_AT = '2026-01-05T00:00:00Z'
 

@@ -5,25 +5,24 @@
 import fc from 'fast-check'
 import type { Setting } from '../machine/setting.ts'
 import type { Topology } from '../machine/topology.ts'
-import { forTheSlowest } from '../machine/tuning.ts'
-import { differentHours, type Span, spansOf, startingAt, startOf } from '../machine/window.ts'
+import { differentHours, type Span, spansOf, startingAt, startOf, zoneOf } from '../machine/window.ts'
 import { clockChanges, spanOfDates } from '../machine/window-dates.ts'
+import { DAY_MS } from './duration-text.ts'
+import { upMsOf } from './own-times.ts'
 
-const DAY_MS = 86_400_000
-
-/** What the date of a schedule can say, with room for a run. */
-const WRITABLE: Span = { from: DAY_MS, to: startOf('9999-12-01T00:00:00Z') }
+/** The date of a schedule can say from 1970 until then, with room for a run. */
+const LAST_START = '9999-12-01T00:00:00Z'
 
 /** The weeks in which windows lie otherwise than in the rest, each with the day before it. And a usual one. */
 function weeksOf(topology: Topology): readonly Span[] {
   const usual = startOf(undefined)
   const turns = differentHours(topology).flatMap(({ window, timeZone = 'UTC', blackout = [] }) => [
-    ...(window ? clockChanges(window.zone ?? timeZone, { from: usual, to: usual + 365 * DAY_MS }) : []),
+    ...(window ? clockChanges(zoneOf({ window, timeZone }), { from: usual, to: usual + 365 * DAY_MS }) : []),
     ...blackout.map((dates) => spanOfDates(dates, timeZone)).flatMap(({ from, to }) => [from, to + 1]),
   ])
   return [...new Set([usual + DAY_MS, ...turns])]
     .map((at) => ({ from: at - DAY_MS, to: at + 7 * DAY_MS }))
-    .filter(({ from, to }) => WRITABLE.from <= from && to <= WRITABLE.to)
+    .filter(({ from, to }) => DAY_MS <= from && to <= startOf(LAST_START))
 }
 
 /** Unix times in milliseconds. */
@@ -47,12 +46,6 @@ function edgesIn(topology: Topology, rebootMs: number): Edges {
   const whoMay = (at: number): string =>
     spans.flatMap((its, index) => (its.some(({ from, to }) => from <= at && at <= to + rebootMs) ? index : [])).join()
   return { openings: [...Map.groupBy(edges('from'), whoMay).values()], closings: edges('to') }
-}
-
-/** From the beginning of a run to that of its storm; a reboot takes as long. */
-function upMsOf(setting: Setting): number {
-  const { bootMs, goodAfterMs } = forTheSlowest(setting).tuning
-  return bootMs + goodAfterMs
 }
 
 const wholeSecond = (at: number): string => startingAt(Math.ceil(at / 1000) * 1000)

@@ -57,10 +57,16 @@ export function atPace(topology: Topology, { bootMs: usual }: Tuning): Topology 
   return { machines: machines.map(({ bootMs: _, ...machine }) => machine) }
 }
 
+/** From the beginning of a run to that of its storm; a reboot takes as long. */
+export function upMsOf(setting: Setting): number {
+  const { bootMs, goodAfterMs } = forTheSlowest(setting).tuning
+  return bootMs + goodAfterMs
+}
+
 /** When the windows of a cluster open and close in its storm, in milliseconds since that began. */
 export function edgesOf(setting: Setting): readonly number[] {
-  const { topology, tuning, startsAt } = forTheSlowest(setting)
-  const upMs = tuning.bootMs + tuning.goodAfterMs
+  const { topology, tuning, startsAt } = setting
+  const upMs = upMsOf(setting)
   const edges = windowEdges(topology, startsAt, upMs + tuning.stormMs)
   return edges.map((at) => at - upMs).filter((at) => at >= 0)
 }

@@ -4,7 +4,7 @@
 import type { MachineId } from '../../history/event.ts'
 import type { RebootWindow } from '../../locksmith/window.ts'
 import type { MachineSpec, WindowSpec } from '../../machine/topology.ts'
-import { hasHours, type Hours, localTime, startOf, windowOf } from '../../machine/window.ts'
+import { hasHours, type Hours, localTime, startOf, windowOf, zoneOf } from '../../machine/window.ts'
 import { timesOf } from '../../machine/window-times.ts'
 import { configurationsOf, inForce } from '../history/configurations.ts'
 import { eventsOf } from '../history/kinds.ts'
@@ -80,6 +80,6 @@ export function opensAt(view: View, spec: MachineSpec, from: number, to: number,
 /** The time of day at the machine, in the zone of its window, and the window. */
 export function outsideOf(view: View, id: MachineId, at: number, hours: Hours): string {
   const skewMs = skewAt(view, id, at)
-  const time = localTime(startOf(view.startsAt) + at + skewMs, hours.window?.zone ?? hours.timeZone ?? 'UTC')
+  const time = localTime(startOf(view.startsAt) + at + skewMs, zoneOf(hours))
   return `at ${time}${skewMs === 0 ? '' : ', by its own clock'}, outside of its window: ${hoursWords(hours)}`
 }
