@@ -3,7 +3,7 @@ import type { MachineId } from '../history/event.ts'
 import { bootedWell } from './history/booted-well.ts'
 import { registryDuring, sharesId } from './fleet/registry-history.ts'
 import { held, type Invariant, undecided, violated } from './invariant.ts'
-import { placeOf } from './fleet/by-subject.ts'
+import { lastStates } from './fleet/by-subject.ts'
 import { busyWithItself } from './fleet/own-commands.ts'
 import { isStartingOrStopping } from './fleet/shown-units.ts'
 import { goneIn } from './history/gone.ts'
@@ -64,8 +64,7 @@ function waitsForNothing(view: View, id: MachineId, { settle, judged }: Settling
   if (last?.kind !== 'boot.started' || Math.max(last.at, settle.at) > since) return false
   if (!hasQuorum(view) || eventsOf(view, 'store.quorum').some(({ at }) => at > since)) return false
   if (registryDuring(view, since, judged.at).some(waitsForEngine)) return false
-  const states = new Map(eventsOf(view, 'unit.state').map((state) => [placeOf(state), state]))
-  return ![...states.values()].some((state) => isStartingOrStopping(state) || state.at > since)
+  return ![...lastStates(view).values()].some((state) => isStartingOrStopping(state) || state.at > since)
 }
 
 /** Nobody leads, or the units of a lost machine have yet to be given to others. */

@@ -43,6 +43,10 @@ export const byFleetId = ({ machine }: { readonly machine: MachineId }, view: Vi
 /** By unit and machine. */
 export const claimsOn = timelinesOf('unit.claimed', placeOf)
 export const statesOn = timelinesOf('unit.state', placeOf)
+export const lastStates = memoised(
+  (view): ReadonlyMap<string, EventOf<'unit.state'>> =>
+    new Map(eventsOf(view, 'unit.state').map((state) => [placeOf(state), state])),
+)
 
 /** By the machine's id in the registry. */
 export const statesAt = timelinesOf('unit.state', ({ machine }) => machine)

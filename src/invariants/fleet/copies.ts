@@ -15,6 +15,9 @@ export interface Copy {
   readonly end: EventOf<'unit.down'> | EventOf<'machine.off'> | undefined
 }
 
+/** How a process ends by a fence, or once the time of its stop is up. */
+export const KILLED = 'killed by SIGKILL'
+
 type Mutable<T> = { -readonly [Name in keyof T]: T[Name] }
 
 /** In the order in which they came up. */

@@ -3,17 +3,15 @@
 import type { Unit } from '../../fleet/unit.ts'
 import type { EventOf } from '../../history/event.ts'
 import { clock } from '../history/clock.ts'
-import { eventsOf } from '../history/kinds.ts'
 import { type Settling, toleratedMs } from '../history/settling.ts'
 import type { View } from '../history/view.ts'
-import { failedOn, offOf, placeOf, statesOn } from './by-subject.ts'
+import { failedOn, lastStates, offOf, placeOf, statesOn } from './by-subject.ts'
 import { unitOf } from './registry-history.ts'
 import { isStarting, isStartingOrStopping } from './shown-units.ts'
 
 /** Half a sentence about a unit that is still at them when the run ends, for long or again and again; undefined: none is. */
 export function busyWithItself(view: View, { settle, judged }: Settling): string | undefined {
-  const last = new Map(eventsOf(view, 'unit.state').map((state) => [placeOf(state), state]))
-  for (const [place, state] of last) {
+  for (const [place, state] of lastStates(view)) {
     const { unit, hash, machine, at } = state
     const file = unitOf(view, unit, hash)
     if (!isStartingOrStopping(state) || !file || !hasCommands(file) || offOf(view, machine).hasBetween(at, Infinity))

@@ -1,4 +1,4 @@
-import { type Copy, copiesAt } from './copies.ts'
+import { type Copy, copiesAt, KILLED } from './copies.ts'
 import { fencedOf, placeByFleetId, placeOf, statesOn } from './by-subject.ts'
 import { isDisturbed } from './going-down.ts'
 import { everyUnitOf, fleetIdOf, unitOf } from './registry-history.ts'
@@ -44,7 +44,7 @@ function leftRunning(
 /** It was killed, and had not been asked to end, or not been given its time. Where anything else went on, a fence may have done it. */
 function cutShort(view: View, { reboot, copy: { unit, up, end } }: Running): Violation | undefined {
   const { machine, started } = reboot
-  if (end?.kind !== 'unit.down' || end.how !== 'killed by SIGKILL') return undefined
+  if (end?.kind !== 'unit.down' || end.how !== KILLED) return undefined
   const [file, id] = [unitOf(view, unit, up.hash), fleetIdOf(view, machine)]
   if (!file || id === undefined || !isLeftAlone(view, file) || isDisturbed(view, reboot, end.at)) return undefined
   if (fencedOf(view, id).hasBetween(up.at, heardBy(view, end.at))) return undefined

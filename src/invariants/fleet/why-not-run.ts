@@ -3,6 +3,7 @@
 import type { EventOf } from '../../history/event.ts'
 import { eventsOf } from '../history/kinds.ts'
 import type { View } from '../history/view.ts'
+import { KILLED } from './copies.ts'
 
 /** The half of a sentence that follows the unit's name. */
 export function whyNotRun(view: View, unit: string): string {
@@ -26,9 +27,6 @@ export function whyNotRun(view: View, unit: string): string {
   if (homeless) return `has not run: no machine can take it (${reasons(homeless.why)})`
   return 'has not run: no machine was to run it'
 }
-
-/** As a fence does it, without asking. */
-const KILLED = 'killed by SIGKILL'
 
 export const failedWords = ({ machine, result, says }: EventOf<'unit.failed'>): string =>
   `failed on ${machine} (${result})${says === '' ? '' : `: ${says}`}`
