@@ -23,9 +23,55 @@ test.each([
   ['a container that publishes nothing, and was silent while its image came', '/usr/bin/docker run --rm worker'],
   ['such a one with a command after its start', '/usr/bin/docker run --rm worker\nExecStartPost=/usr/bin/sleep 40'],
   ['a compose file', '/usr/bin/docker compose -f /opt/shop.yaml up\nExecStartPre=/usr/bin/docker compose pull'],
+  ['such a one at an engine that is named', '/usr/bin/docker -H unix:///run/docker.sock compose up'],
   ['one that follows the engine', '/bin/sh -c "docker events"'],
 ])('%s has run', (_, command) => {
   expect(verdictOf('steady-state', [start('worker.service', command)])?.kind).toBe('holds')
+})
+
+const OWN_FILE = '\nEnvironmentFile=/etc/shop.env'
+
+test.each([
+  '/usr/bin/docker run --rm -p ${PORT}:${INSIDE} $IMAGE\nExecStartPre=/usr/bin/docker pull $IMAGE',
+  '/usr/bin/docker $HOST_OPTS run $OPTS --name $NAME --restart ${POLICY} ${REGISTRY}/web:${TAG} $ARGS',
+  '/bin/sh -c "exec docker run --rm $$OPTS $$IMAGE"\nExecStartPre=/usr/bin/sleep $DELAY',
+  '/usr/bin/env $MORE /usr/bin/app --port 80 $OPTS',
+])('variables from a file that only the real machine has are no reason to fail: %s', (command) => {
+  expect(verdictOf('steady-state', [start('web.service', command + OWN_FILE)])?.kind).toBe('holds')
+})
+
+test('two units on one machine have each a name of its own there', () => {
+  const units = ['one.service', 'other.service'].map((unit) => ({
+    ...start(unit, ''),
+    file: `[Service]\nExecStart=/usr/bin/docker run --rm --name $NAME web${OWN_FILE}\n[X-Fleet]\nMachineID=app-1\n`,
+  }))
+  expect(verdictOf('steady-state', units)).toMatchObject({ kind: 'holds', judged: 2 })
+})
+
+test('and they hide nothing that stands beside them', () => {
+  const web = start('web.service', `/usr/bin/docker run $OPTS --rm -p \${PORT}:80 web${OWN_FILE}`)
+  expect(verdictOf('steady-state', [web], { apps: { web: { port: 81 } } })).toMatchObject({
+    why: expect.stringMatching(/has not answered$/),
+  })
+})
+
+test.each([
+  ['ExecCondition=/usr/bin/test %p = other', /perhaps for its ExecCondition=/],
+  ['WatchdogSec=30', /\(watchdog\): it has WatchdogSec=, and does not tell systemd that it is alive/],
+  ['[Unit]\nAssertPathExists=!/usr', /\(assert\)/],
+])('a container that systemd would not leave running has not run: %s', (line, why) => {
+  expect(verdictOf('steady-state', [start('web.service', `/usr/bin/docker run --rm web\n${line}`)])).toMatchObject({
+    why: expect.stringMatching(why),
+  })
+})
+
+test.each([
+  'ExecCondition=/bin/sh -c "[ ! -f /var/lib/done ]"',
+  'ExecCondition=/bin/sh -c "! grep -q rescue /proc/cmdline"',
+  'ExecCondition=/bin/sh -c "test $$(cat /etc/role) = web"',
+  'WatchdogSec=30',
+])('what only the real machine can tell is taken to be as the unit needs it: %s', (line) => {
+  expect(verdictOf('steady-state', [start('web.service', `/opt/bin/web\n${line}`)])?.kind).toBe('holds')
 })
 
 test('a container that publishes a port on which it never answers has not, however it ends', () => {

@@ -51,7 +51,8 @@ export class OwnEnds {
 function runsMs(unit: string, file: string, apps: AppSpecs): number | undefined {
   const settings = new Settings(broughtFile(unit, file).read()?.options ?? [])
   const own = programMs(unit, settings.last('Service', ['ExecStart'], (command) => command) ?? '', apps)
-  const ms = Math.min(own ?? Infinity, settings.span('Service', 'RuntimeMaxSec') || Infinity)
+  const limits = ['RuntimeMaxSec', 'WatchdogSec'].map((name) => settings.span('Service', name) || Infinity)
+  const ms = Math.min(own ?? Infinity, ...limits)
   return ms === Infinity ? undefined : ms
 }
 

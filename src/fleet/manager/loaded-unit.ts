@@ -60,12 +60,21 @@ export class LoadedUnit {
     return `Unit ${this.name} has a bad unit file setting: ${this.#read.reason}.`
   }
 
-  *start(): Program<void> {
+  /** False: an assertion of it does not hold. */
+  *start(): Program<boolean> {
     yield* this.setCalledOff(false)
     const isFirst = this.#startedFrom !== this.file
     this.#startedFrom = this.file
-    if (areMet(this.#definition?.conditions ?? [], this.#around.files)) yield* this.run.start()
-    else if (isFirst) yield* this.#around.changed()
+    const { conditions = [], asserts = [] } = this.#definition ?? {}
+    if (!areMet(conditions, this.#around.files)) {
+      if (isFirst) yield* this.#around.changed()
+    } else if (areMet(asserts, this.#around.files)) {
+      yield* this.run.start()
+    } else {
+      yield* this.failed('assert', 'an assertion in its file does not hold')
+      return false
+    }
+    return true
   }
 
   /** A start of it waits for other units. Until that begins it is not one that has run and ended, whatever it did before. */

@@ -8,7 +8,7 @@ import type { UnitName } from '../unit.ts'
 export const PROCESS_PORT = 'processes'
 
 /** Which of a unit's commands a process is: `main` is ExecStart. */
-export type ProcessRole = 'start-pre' | 'main' | 'start-post' | 'stop' | 'stop-post'
+export type ProcessRole = 'condition' | 'start-pre' | 'main' | 'start-post' | 'stop' | 'stop-post'
 
 export interface Command {
   readonly unit: UnitName
@@ -25,6 +25,8 @@ export interface Command {
   /** The program and its arguments, none of them expanded any more. */
   readonly argv: readonly string[]
   readonly environment: Readonly<Record<string, string>>
+  /** It has more variables, from a file of which nothing is known: those stand in its arguments as they were written. */
+  readonly hasOtherVariables?: boolean | undefined
 }
 
 /** What the host knows a process by; never used twice on one machine's boot. */
@@ -37,7 +39,7 @@ export type Exit = (
   readonly says?: string | undefined
 }
 
-export type Signal = 'TERM' | 'KILL' | 'HUP' | 'INT' | 'QUIT'
+export type Signal = 'TERM' | 'KILL' | 'HUP' | 'INT' | 'QUIT' | 'ABRT'
 
 /**
  * Whether a process answers whoever asks: what says so, such as `port 8080`; `silent`: not yet, or not any more; null: it has
@@ -50,6 +52,7 @@ export type ProcessRequest =
   | { readonly kind: 'start'; readonly command: Command }
   | { readonly kind: 'wait'; readonly process: ProcessId }
   | { readonly kind: 'await-answer'; readonly process: ProcessId; readonly last: Answering | undefined }
+  | { readonly kind: 'feeds-watchdog'; readonly process: ProcessId }
   | { readonly kind: 'signal'; readonly process: ProcessId; readonly signal: Signal }
   | { readonly kind: 'fence'; readonly process: ProcessId }
 
@@ -67,6 +70,10 @@ export const startProcess = (command: Command): Call<Outcome<ProcessId>> =>
 /** Waits until a process has ended; at once for one that has. */
 export const awaitExit = (process: ProcessId): Call<Exit> =>
   new Call(PROCESS_PORT, { kind: 'wait', process } satisfies ProcessRequest)
+
+/** Whether a process keeps telling systemd that it is alive, as `WatchdogSec=` expects. One of which nothing is known does. */
+export const feedsWatchdog = (process: ProcessId): Call<boolean> =>
+  new Call(PROCESS_PORT, { kind: 'feeds-watchdog', process } satisfies ProcessRequest)
 
 /** Sends a signal. `ok` also where the process has ended meanwhile. */
 export const signal = (process: ProcessId, name: Signal): Call<Outcome<void>> =>

@@ -13,7 +13,7 @@ import type { AppSpecs } from '../../machine/app-spec.ts'
 import { MachinePlace } from './programs/machine-place.ts'
 import { Ports } from './programs/ports.ts'
 import { programsOf } from './programs/programs.ts'
-import type { Running } from './programs/running.ts'
+import { type Assumptions, exited, type Running } from './programs/running.ts'
 
 /** What the world is told of units' main processes. */
 export interface ProcessObserver {
@@ -40,6 +40,7 @@ interface Process {
   readonly id: ProcessId
   readonly command: Command
   readonly program: Running
+  readonly assumptions: Assumptions
   waiting: readonly Reply[]
   answers: Answering
   /** Requests that wait until it begins or stops to answer. */
@@ -107,6 +108,8 @@ export class SimProcesses {
         else reply.answer(process.answers)
         return
       }
+      case 'feeds-watchdog':
+        return reply.answer(this.#known(request.process).assumptions.notifies)
       case 'signal':
       case 'fence':
         return this.#clock.after(this.#random.between(...SIGNAL_MS), () => {
@@ -143,17 +146,34 @@ export class SimProcesses {
   }
 
   #start(command: Command, reply: Reply): void {
-    const { argv, environment, oneshot, role, startsBy, unit } = command
+    const { argv, environment, hasOtherVariables, oneshot, role, startsBy, unit } = command
+    const assumptions = { notifies: false, isGuessed: false }
     const [path = ''] = argv
     const program = isPath(path)
       ? this.#launch(
-          { argv, environment, unit, startsBy, isDaemon: role === 'main' && oneshot !== true },
+          {
+            argv,
+            environment,
+            hasOtherVariables,
+            assumptions,
+            unit,
+            startsBy,
+            isDaemon: role === 'main' && oneshot !== true,
+          },
           new MachinePlace(this.#ports, unit),
           { ended: (exit) => this.#ended(process, exit), answers: (how) => this.#answers(process, how) },
         )
       : undefined
     if (!program) return reply.answer(fail(`there is no program ${path}`))
-    const process: Process = { id: `p${++this.#started}`, command, program, waiting: [], answers: null, asking: [] }
+    const process: Process = {
+      id: `p${++this.#started}`,
+      command,
+      program,
+      assumptions,
+      waiting: [],
+      answers: null,
+      asking: [],
+    }
     this.#processes.set(process.id, process)
     if (role === 'main') this.#observer.up(process.id, command)
     program.begin() // whoever hears of the start may ask at once whether it answers
@@ -165,7 +185,10 @@ export class SimProcesses {
     else process.waiting = [...process.waiting.filter(({ open }) => open), reply]
   }
 
-  #ended(process: Process, exit: Exit): void {
+  #ended(process: Process, end: Exit): void {
+    // as with ConditionPathExists=, the machine is one for which the unit was written
+    const exit =
+      process.command.role === 'condition' && process.assumptions.isGuessed && end.kind === 'exited' ? exited(0) : end
     process.exit = exit
     if (process.command.role === 'main') this.#observer.down(process.id, process.command, exit, process.asked === true)
     for (const reply of process.waiting) reply.answer(exit)

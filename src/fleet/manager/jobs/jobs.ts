@@ -14,6 +14,8 @@ interface Job {
   readonly kind: JobKind
   readonly unit: LoadedUnit
   began: boolean
+  /** Its start has failed before anything ran. */
+  isRefused?: boolean
 }
 
 /** What a unit was when it was last looked at. */
@@ -143,7 +145,7 @@ export class Jobs {
       case 'start':
         if (starting) return
         this.#done(name)
-        if (active === 'failed' || sub === 'auto-restart') yield* this.#fail(name)
+        if (job.isRefused || active === 'failed' || sub === 'auto-restart') yield* this.#fail(name)
         return
       case 'verify':
         this.#done(name)
@@ -161,7 +163,7 @@ export class Jobs {
 
   *#begin(job: Job): Program<void> {
     job.began = true
-    if (job.kind === 'start') yield* job.unit.start()
+    if (job.kind === 'start') job.isRefused = !(yield* job.unit.start())
     else if (job.kind !== 'verify') yield* job.unit.run.stop()
   }
 

@@ -75,22 +75,27 @@ function argvOf(written: string, rest: readonly Word[], prefix: string, expand: 
 /**
  * The arguments of a command as its program gets them. `${X}` stands for the variable's value wherever it is; `$X` as a word
  * of its own for as many words as the value has; `$$` for a dollar sign. The program itself is not expanded.
+ * @param hasOthers there are variables whose values are not known: these stay as they are written
  */
 export function expandedArgv(
   { argv, expandsVariables }: CommandLine,
   environment: Readonly<Record<string, string>>,
+  hasOthers = false,
 ): readonly string[] {
   if (!expandsVariables || !argv.some((word) => word.includes('$'))) return argv
   const [program = '', ...rest] = argv
-  const valueOf = (name: string): string => (Object.hasOwn(environment, name) ? (environment[name] as string) : '')
+  const valueOf = (name: string, written: string): string => {
+    if (Object.hasOwn(environment, name)) return environment[name] as string
+    return hasOthers && name !== 'MAINPID' ? written : ''
+  }
   return [
     program,
     ...rest.flatMap((word) => {
       const alone = /^\$([A-Za-z_]\w*)$/.exec(word)
-      if (alone) return wordsOf(valueOf(alone[1] as string)).words.map(({ text }) => text)
+      if (alone) return wordsOf(valueOf(alone[1] as string, word)).words.map(({ text }) => text)
       return [
         word.replace(/\$\$|\$\{([A-Za-z_]\w*)\}/g, (found, name?: string) =>
-          found === '$$' ? '$' : valueOf(name as string),
+          found === '$$' ? '$' : valueOf(name as string, found),
         ),
       ]
     }),

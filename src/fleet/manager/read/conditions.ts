@@ -1,4 +1,5 @@
-// `ConditionPathExists=` and its like: a unit whose conditions are not met is left as it is, and that is no failure.
+// `ConditionPathExists=` and its like: a unit whose conditions are not met is left as it is, and that is no failure. With
+// `AssertPathExists=` it is left too, and its start has failed.
 //
 // Source: systemd.unit(5), "Conditions and Asserts". What asks about files that somebody knows is looked at; of all else (other
 // files, the kernel, the memory) nobody here knows more than that the machine is one for which the unit was written.
@@ -16,15 +17,17 @@ export interface Condition {
   readonly isOneOf: boolean
 }
 
-const ABOUT_FILES: Readonly<Record<string, true>> = {
-  ...{ ConditionPathExists: true, ConditionPathIsDirectory: true, ConditionDirectoryNotEmpty: true },
-  ...{ ConditionFileNotEmpty: true, ConditionFileIsExecutable: true },
-}
+const ABOUT_FILES = ['PathExists', 'PathIsDirectory', 'DirectoryNotEmpty', 'FileNotEmpty', 'FileIsExecutable']
+
+const namesWith = (prefix: string): Readonly<Record<string, true>> =>
+  Object.fromEntries(ABOUT_FILES.map((name) => [prefix + name, true]))
+
+const NAMES = { Condition: namesWith('Condition'), Assert: namesWith('Assert') }
 
 const NONE: readonly Condition[] = []
 
-export function readConditions(settings: Settings, expand: Expand): readonly Condition[] {
-  const options = settings.among('Unit', ABOUT_FILES)
+export function readConditions(settings: Settings, expand: Expand, kind: keyof typeof NAMES): readonly Condition[] {
+  const options = settings.among('Unit', NAMES[kind])
   if (options.length === 0) return NONE
   let conditions: Condition[] = []
   for (const { value } of options) {

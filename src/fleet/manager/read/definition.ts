@@ -24,6 +24,7 @@ export type Definition = Body & {
   /** Absent: it has no relation to other units. */
   readonly relations?: Relations | undefined
   readonly conditions: readonly Condition[]
+  readonly asserts: readonly Condition[]
 }
 
 export type ServiceDefinition = Extract<Definition, { readonly kind: 'service' }>
@@ -51,7 +52,8 @@ export function definitionOf(
   try {
     const body = bodyOf(unit, settings, expand, on.defaults)
     const relations = readRelations(unit, settings, expand, startedBy(body))
-    return { ...body, hash, relations, conditions: readConditions(settings, expand) }
+    const conditions = readConditions(settings, expand, 'Condition')
+    return { ...body, hash, relations, conditions, asserts: readConditions(settings, expand, 'Assert') }
   } catch (error) {
     if (!(error instanceof BadSetting)) throw error
     return { kind: 'bad-setting', reason: error.message }

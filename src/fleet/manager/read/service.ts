@@ -33,10 +33,13 @@ export interface Service {
   /** After these ends of its main process it is never started again by itself, after those always. */
   readonly restartNever: Ends
   readonly restartAlways: Ends
-  /** How long each step of a start may take, in milliseconds; perhaps Infinity, as the next two. */
+  /** How long each step of a start may take, in milliseconds; perhaps Infinity, as the next three. */
   readonly startTimeoutMs: number
   readonly stopTimeoutMs: number
   readonly runtimeMaxMs: number
+  /** A main process that says nothing for so long gets `watchdogSignal`. */
+  readonly watchdogMs: number
+  readonly watchdogSignal: Signal
   readonly remainsAfterExit: boolean
   readonly killMode: KillMode
   readonly killSignal: Signal
@@ -58,6 +61,7 @@ const RESTART_MS = 100
 const START_LIMIT = { intervalMs: 10_000, burst: 5 }
 
 const OPTION_OF_ROLE = {
+  condition: 'ExecCondition',
   'start-pre': 'ExecStartPre',
   main: 'ExecStart',
   'start-post': 'ExecStartPost',
@@ -89,6 +93,8 @@ export function readService(settings: Settings, expand: Expand, defaults: Servic
       (type === 'oneshot' ? Infinity : START_TIMEOUT_MS),
     stopTimeoutMs: limited(settings.span('Service', 'TimeoutStopSec', 'TimeoutSec')) ?? defaults.stopTimeoutMs,
     runtimeMaxMs: settings.span('Service', 'RuntimeMaxSec') ?? Infinity,
+    watchdogMs: limited(settings.span('Service', 'WatchdogSec')) ?? Infinity,
+    watchdogSignal: settings.last('Service', ['WatchdogSignal'], signalNamed) ?? 'ABRT',
     remainsAfterExit: settings.flag('Service', 'RemainAfterExit') ?? false,
     killMode: settings.oneOf('Service', 'KillMode', KILL_MODES) ?? 'control-group',
     killSignal: settings.last('Service', ['KillSignal'], signalNamed) ?? 'TERM',
@@ -115,10 +121,8 @@ function checkStrict(settings: Settings, expand: Expand): void {
   for (const { name, value } of settings.among('Service', STRICT)) {
     if (!STRICT[name]?.test(expand(value) ?? ':')) throw new BadSetting(`${name}=${value} makes no sense`)
   }
-  // nobody asks for these here, and yet they have to be command lines
-  for (const name of ['ExecReload', 'ExecCondition']) {
-    for (const value of settings.list('Service', name)) commandLines(value, expand)
-  }
+  // nobody asks for a reload here, and yet these have to be command lines
+  for (const value of settings.list('Service', 'ExecReload')) commandLines(value, expand)
 }
 
 /** Without a word a service is what its other settings make of it. */
@@ -127,7 +131,7 @@ function unsaidType(commands: Service['commands'], busName: string | undefined):
   return commands.main.length === 0 ? 'oneshot' : 'simple'
 }
 
-/** 0 is no limit: these two settings had it so before there was `infinity`. */
+/** 0 is no limit: these settings had it so before there was `infinity`. */
 const limited = (ms: number | undefined): number | undefined => (ms === 0 ? Infinity : ms)
 
 /** The start limit's settings were the service's own once. */
@@ -145,6 +149,7 @@ function readCommands(settings: Settings, expand: Expand): Service['commands'] {
   const of = (role: ProcessRole): readonly CommandLine[] =>
     settings.list('Service', OPTION_OF_ROLE[role]).flatMap((value) => commandLines(value, expand))
   return {
+    condition: of('condition'),
     'start-pre': of('start-pre'),
     main: of('main'),
     'start-post': of('start-post'),

@@ -16,8 +16,9 @@ export function restartsAfter(service: Service, result: Result, exit: Exit | und
 function isWanted(policy: RestartPolicy, result: Result): boolean {
   switch (policy) {
     case 'no':
-    case 'on-watchdog': // no program here has one
       return false
+    case 'on-watchdog':
+      return result === 'watchdog'
     case 'always':
       return true
     case 'on-success':

@@ -5,9 +5,18 @@
 import type { Exit } from '../processes.ts'
 import type { Ends } from '../read/ends.ts'
 
-/** `fenced` is ours: what ran was past its deadline, and was killed. */
+/** `exec-condition` is no failure: the start was passed over. `fenced` is ours: what ran was past its deadline, and was killed. */
 export type Result =
-  'success' | 'exit-code' | 'signal' | 'timeout' | 'protocol' | 'resources' | 'start-limit-hit' | 'fenced'
+  | 'success'
+  | 'exec-condition'
+  | 'exit-code'
+  | 'signal'
+  | 'timeout'
+  | 'watchdog'
+  | 'protocol'
+  | 'resources'
+  | 'start-limit-hit'
+  | 'fenced'
 
 /** A daemon may end by these; a command may not. */
 const CLEAN_SIGNALS: ReadonlySet<string> = new Set(['HUP', 'INT', 'TERM', 'PIPE'])
@@ -16,6 +25,12 @@ const CLEAN_SIGNALS: ReadonlySet<string> = new Set(['HUP', 'INT', 'TERM', 'PIPE'
 export function resultOfCommand(exit: Exit, clean: Ends): Result {
   if (exit.kind === 'exited') return exit.code === 0 || clean.codes.has(exit.code) ? 'success' : 'exit-code'
   return clean.signals.has(exit.signal) ? 'success' : 'signal'
+}
+
+/** What the end of an `ExecCondition=` comes to: only 255 or a signal is a failure. */
+export function resultOfCondition(exit: Exit, clean: Ends): Result {
+  const result = resultOfCommand(exit, clean)
+  return result === 'exit-code' && exit.kind === 'exited' && exit.code < 255 ? 'exec-condition' : result
 }
 
 /** What the end of a daemon's main process comes to. */

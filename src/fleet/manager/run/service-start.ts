@@ -5,13 +5,13 @@
 import { now, type Program } from '../../../runtime/operation.ts'
 import { isThere } from '../machine-files.ts'
 import type { SystemdState } from '../manager.ts'
-import type { Exit, ProcessRole } from '../processes.ts'
+import { type Exit, feedsWatchdog, type ProcessRole, type Signal } from '../processes.ts'
 import { type CommandLine, expandedArgv } from '../read/command-line.ts'
 import type { ServiceDefinition } from '../read/definition.ts'
 import { assignments } from '../read/environment-file.ts'
 import type { Service, ServiceType } from '../read/service.ts'
 import type { ConditionVariable } from './condition-variable.ts'
-import { type Result, resultOfCommand, resultOfDaemon } from './result.ts'
+import { type Result, resultOfCommand, resultOfCondition, resultOfDaemon } from './result.ts'
 import type { UnitProcess, UnitProcesses } from './unit-processes.ts'
 import type { RunContext } from './unit-run.ts'
 
@@ -37,6 +37,7 @@ export interface Outcome {
 
 /** The state while commands of a kind run. */
 const STATES = {
+  condition: ['activating', 'condition'],
   'start-pre': ['activating', 'start-pre'],
   main: ['activating', 'start'],
   'start-post': ['activating', 'start-post'],
@@ -52,6 +53,7 @@ const STARTS_BY: { readonly [Type in ServiceType]?: 'notify' | 'dbus' | 'fork' }
 export class ServiceStart {
   readonly #unit: StartedUnit
   #environment: Readonly<Record<string, string>> = {}
+  #hasOtherVariables = false
   /** The first thing that went wrong. */
   #result: Result = 'success'
   #says = ''
@@ -63,7 +65,7 @@ export class ServiceStart {
   /** @throws Fenced, and leaves behind what runs */
   *run(): Program<Outcome> {
     if (this.#readEnvironment()) {
-      if (yield* this.#commands('start-pre')) {
+      if ((yield* this.#commands('condition')) && (yield* this.#commands('start-pre'))) {
         if (this.#service.type === 'oneshot') yield* this.#oneshot()
         else yield* this.#daemon()
       }
@@ -74,7 +76,10 @@ export class ServiceStart {
     return { result: this.#result, says: this.#says }
   }
 
-  /** False: a required file is missing. A file of which nothing is known counts as present and empty. */
+  /**
+   * False: a required file is missing. One of which nothing is known is there, and has the variables that the unit lacks. Where it
+   * may be missing the unit does without them.
+   */
   #readEnvironment(): boolean {
     const { environment, environmentFiles } = this.#service
     this.#environment = environment
@@ -84,6 +89,7 @@ export class ServiceStart {
         this.#note('resources', `there is no file ${path}`)
         return false
       }
+      this.#hasOtherVariables ||= !mayBeMissing && !Object.hasOwn(files, path)
       this.#environment = { ...this.#environment, ...assignments(files[path] ?? '') }
     }
     return true
@@ -106,7 +112,9 @@ export class ServiceStart {
       yield* this.#serve(main)
       this.#noteMain(main, command)
       // ExecStop also runs after the service has ended well by itself, to clean up
-      if (this.#result === 'success' || this.#unit.stopAsked) yield* this.#commands('stop')
+      if (this.#result === 'watchdog')
+        yield* this.#endProcesses('stop-watchdog', 'stop-sigkill', this.#service.watchdogSignal)
+      else if (this.#result === 'success' || this.#unit.stopAsked) yield* this.#commands('stop')
     }
     yield* this.#endProcesses('stop-sigterm', 'stop-sigkill')
     this.#noteMain(main, command)
@@ -135,10 +143,15 @@ export class ServiceStart {
     const { changes, enter } = this.#unit
     if (!main.exit) {
       yield* enter('active', 'running')
-      const deadline = (yield* now()) + this.#service.runtimeMaxMs
-      if (!(yield* changes.until(() => this.#unit.stopAsked || main.exit !== undefined, deadline))) {
-        return this.#note('timeout', 'it has run for as long as it may')
+      const { runtimeMaxMs, watchdogMs } = this.#service
+      const from = yield* now()
+      const over = (): boolean => this.#unit.stopAsked || main.exit !== undefined
+      const isOverdue = watchdogMs < runtimeMaxMs && !(yield* changes.until(over, from + watchdogMs))
+      if (isOverdue && !(yield* feedsWatchdog(main.id))) {
+        return this.#note('watchdog', 'it has WatchdogSec=, and does not tell systemd that it is alive')
       }
+      if (!(yield* changes.until(over, from + runtimeMaxMs)))
+        return this.#note('timeout', 'it has run for as long as it may')
     }
     if (main.exit && this.#resultOfMain(main.exit) === 'success') yield* this.#remain()
   }
@@ -168,7 +181,7 @@ export class ServiceStart {
     const { changes } = this.#unit
     const process = yield* this.#begin(role, command)
     if (typeof process === 'string') {
-      if (!command.ignoresFailure) this.#note('exit-code', process)
+      if (!command.ignoresFailure) this.#note(role === 'condition' ? 'exec-condition' : 'exit-code', process)
       return command.ignoresFailure
     }
     const { clean, startTimeoutMs, stopTimeoutMs } = this.#service
@@ -177,7 +190,8 @@ export class ServiceStart {
     if (!(yield* changes.until(over, deadline))) this.#note('timeout', `${command.argv.join(' ')} took too long`)
     else if (!process.exit) yield* this.#endProcesses('stop-sigterm', 'stop-sigkill')
     if (!process.exit) return false
-    const result = command.ignoresFailure ? 'success' : resultOfCommand(process.exit, clean)
+    const resultOf = role === 'condition' ? resultOfCondition : resultOfCommand
+    const result = command.ignoresFailure ? 'success' : resultOf(process.exit, clean)
     this.#note(result, wordsFor(command, process.exit))
     return result === 'success'
   }
@@ -189,8 +203,10 @@ export class ServiceStart {
     const { hash, service } = around.definition()
     const isDaemon = role === 'main' && service.type !== 'oneshot'
     const environment = main && !main.exit ? { ...this.#environment, MAINPID: main.id } : this.#environment
+    const hasOtherVariables = this.#hasOtherVariables
+    const argv = expandedArgv(command, environment, hasOtherVariables)
     const what = {
-      ...{ unit: around.name, hash, role, argv: expandedArgv(command, environment), environment },
+      ...{ unit: around.name, hash, role, argv, environment, hasOtherVariables },
       oneshot: service.type === 'oneshot',
       startsBy: isDaemon ? STARTS_BY[service.type] : undefined,
     }
@@ -203,12 +219,12 @@ export class ServiceStart {
   }
 
   /** All processes of a unit are known here, so every KillMode but `none` has the same effect. */
-  *#endProcesses(terminating: string, killing: string): Program<void> {
+  *#endProcesses(terminating: string, killing: string, first?: Signal): Program<void> {
     const { enter, changes, processes } = this.#unit
     const { killMode, killSignal, sendsKill, stopTimeoutMs } = this.#service
     if (processes.none || killMode === 'none') return
     yield* enter('deactivating', terminating)
-    yield* processes.signal(killSignal)
+    yield* processes.signal(first ?? killSignal)
     if (yield* changes.until(() => processes.none, (yield* now()) + stopTimeoutMs)) return
     this.#note('timeout', 'it did not end in time')
     if (!sendsKill) return

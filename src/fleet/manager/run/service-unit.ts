@@ -127,6 +127,7 @@ export class ServiceUnit implements UnitRun {
         this.#unit.main = undefined
         this.#last = yield* new ServiceStart(this.#unit).run()
         const { result, says } = this.#last
+        if (result === 'exec-condition') return 'success'
         if (result !== 'success') yield* around.failed(result, says)
         if (this.#unit.stopAsked || !restartsAfter(this.#service, result, this.#mainExit)) return result
         yield* this.#enter('activating', 'auto-restart')

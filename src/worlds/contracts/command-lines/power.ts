@@ -9,6 +9,13 @@ export function powerPromises(bench: () => CommandBench): void {
     await on.all('1 exec web true', '125 run --name web IMAGE true', '0 run --rm -p 8081:80 IMAGE true', '0 start web')
   })
 
+  promise('it goes with containers that are pruned, and not with images', bench, async (on) => {
+    await on.all('0 run -d --name web IMAGE sleep 100')
+    await on.machine.powerCut()
+    await on.all('0 image prune -f', '125 run --name web IMAGE true')
+    await on.all('0 container prune -f', '0 run --rm --name web IMAGE true')
+  })
+
   promise('one that was to be removed is gone', bench, async (on) => {
     await on.all('0 run -d --rm --name web IMAGE sleep 100')
     await on.machine.powerCut()

@@ -68,6 +68,21 @@ export function commandLinePromises(machine: () => UnitMachine): void {
     await on.until('it is to be tried', () => on.unit(unmet)?.started === true)
     expect([on.shown(unmet), await on.results(unmet)]).toEqual(['inactive/dead', []])
   })
+
+  promise(
+    'an assertion that does not hold fails the start, and that of whoever requires the unit',
+    machine,
+    async (on) => {
+      const [held, unheld, needs] = [on.name('held.service'), on.name('unheld.service'), on.name('needs.service')]
+      const lines = checks('a = a')
+      await holds(on, held, unit(['AssertPathExists=/etc/environment'], ...lines))
+      await on.put({ [unheld]: unit([`AssertPathExists=${NOWHERE}`], ...lines) })
+      await on.launch(needs, unit([`Requires=${unheld}`, `After=${unheld}`], ...lines))
+      await on.until('it is to be tried', () => on.unit(needs)?.started === true)
+      expect([on.shown(unheld), on.shown(needs)]).toEqual(['inactive/dead', 'inactive/dead'])
+      expect([await on.results(unheld), await on.results(needs)]).toEqual([['assert'], ['dependency']])
+    },
+  )
 }
 
 async function holds(on: Trial, name: string, text: string): Promise<void> {

@@ -1,7 +1,17 @@
 // What is promised of a service's start, up to its end by itself.
 
 import { expect } from '@jest/globals'
-import { APP_PORT, BRIEFLY, CLEARLY_MS, PATIENT, promise, service, SLEEPS, type UnitMachine } from './bench.ts'
+import {
+  APP_PORT,
+  BRIEFLY,
+  CLEARLY_MS,
+  ENDLESSLY,
+  PATIENT,
+  promise,
+  service,
+  SLEEPS,
+  type UnitMachine,
+} from './bench.ts'
 
 export function startPromises(machine: () => UnitMachine): void {
   promise('a service that ends well is dead, one that does not has failed', machine, async (on) => {
@@ -21,6 +31,30 @@ export function startPromises(machine: () => UnitMachine): void {
     expect([await on.results(strict), await on.machine.serves(APP_PORT)]).toEqual([['exit-code'], false])
     await on.launch(lenient, service('ExecStartPre=-/bin/false', SLEEPS))
     await on.reaches(lenient, 'active/running')
+  })
+
+  promise('a condition that says no leaves a service dead, also one that is always restarted', machine, async (on) => {
+    const [met, unmet, broken] = [on.name('met.service'), on.name('unmet.service'), on.name('broken.service')]
+    const says = (code: number): string => `ExecCondition=/usr/bin/app --exit ${code}`
+    await on.launch(met, service(says(0), 'ExecCondition=-/bin/false', SLEEPS))
+    await on.launch(unmet, service(says(254), `ExecStopPost=${BRIEFLY}`, 'Restart=always', 'RestartSec=600', SLEEPS))
+    await on.launch(broken, service(says(255), SLEEPS))
+    await on.reaches(met, 'active/running')
+    await on.reaches(broken, 'failed/failed')
+    await on.until(
+      'it is to be passed over',
+      () => on.unit(unmet)?.started === true && on.shown(unmet) === 'inactive/dead',
+    )
+    expect([await on.results(unmet), await on.results(broken)]).toEqual([[], ['exit-code']])
+  })
+
+  promise('a service that does not feed its watchdog is ended', machine, async (on) => {
+    const [once, again] = [on.name('once.service'), on.name('again.service')]
+    await on.put({ [once]: service('WatchdogSec=1', PATIENT, `ExecStop=${ENDLESSLY}`, SLEEPS) })
+    expect(await on.takes('start', once, 'failed/failed')).toBeGreaterThanOrEqual(1_000)
+    await on.launch(again, service('WatchdogSec=1', 'Restart=on-watchdog', 'RestartSec=600', SLEEPS))
+    await on.reaches(again, 'activating/auto-restart')
+    expect([await on.results(once), await on.results(again)]).toEqual([['watchdog'], ['watchdog']])
   })
 
   promise('the commands of a oneshot run one after the other, until one fails', machine, async (on) => {

@@ -5,6 +5,7 @@
 
 import type { Exit } from '../../../fleet/manager/processes.ts'
 import { exited, type Order, type Place, type Running, type Watcher } from '../programs/running.ts'
+import { isVariable, nameIn } from '../programs/unknown.ts'
 import type { Container } from './container.ts'
 import { COMMANDS } from './commands.ts'
 import type { Engine } from './engine.ts'
@@ -19,7 +20,7 @@ export interface ClientParts {
 /** Groups that newer commands are sorted into: `docker container run` is `docker run`. */
 const GROUPS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   container: { ls: 'ps', list: 'ps' },
-  image: { ls: 'images', list: 'images', rm: 'rmi', inspect: 'inspect' },
+  image: { ls: 'images', list: 'images', rm: 'rmi', inspect: 'inspect', prune: 'image-prune' },
 }
 
 export class DockerClient implements Running {
@@ -43,6 +44,10 @@ export class DockerClient implements Running {
 
   get isOver(): boolean {
     return this.#over
+  }
+
+  find(name: string): Container | undefined {
+    return this.engine.find(nameIn(this.order.unit, name))
   }
 
   begin(): void {
@@ -112,8 +117,8 @@ export class DockerClient implements Running {
 const WITH_VALUE = /^(?:-H|--host|-l|--log-level|--config|-c|--context|--tlscacert|--tlscert|--tlskey)$/
 
 /** `docker -H unix:///run/docker.sock run` */
-function withoutGlobals(args: readonly string[]): readonly string[] {
+export function withoutGlobals(args: readonly string[]): readonly string[] {
   let i = 0
-  while (args[i]?.startsWith('-')) i += WITH_VALUE.test(args[i] as string) ? 2 : 1
+  while (args[i]?.startsWith('-') || isVariable(args[i] ?? '')) i += WITH_VALUE.test(args[i] as string) ? 2 : 1
   return args.slice(i)
 }

@@ -18,7 +18,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   create,
   start: (client, args) => {
     const { on, rest } = flagsOf('start', args)
-    const [first] = rest.map((name) => client.engine.find(name))
+    const [first] = rest.map((name) => client.find(name))
     if (first && rest.length === 1 && on.has('attach')) return startAttached(client, first)
     each(client, rest, (container, answer) => client.engine.start(container, answer))
   },
@@ -71,14 +71,14 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   },
   wait: (client, args) => {
     const [name] = atLeastOne(args)
-    const container = client.engine.find(name)
+    const container = client.find(name)
     if (!container) return finish(client, `No such container: ${name}`)
     if (container.state !== 'running') return client.end(0)
     container.watchers.add({ answers: () => {}, ended: () => client.end(0) })
   },
   attach: (client, args) => {
     const [name] = atLeastOne(flagsOf('attach', args).rest)
-    const container = client.engine.find(name)
+    const container = client.find(name)
     if (container?.state !== 'running') return finish(client, notRunning(name, container))
     client.attach(container)
     client.follow(container)
@@ -86,7 +86,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   logs: (client, args) => {
     const { on, rest } = flagsOf('logs', args)
     const [name] = atLeastOne(rest)
-    const container = client.engine.find(name)
+    const container = client.find(name)
     if (!container) return finish(client, `No such container: ${name}`)
     if (!on.has('follow') || container.state !== 'running') return client.end(0)
     container.watchers.add({ answers: () => {}, ended: () => client.end(0) })
@@ -94,7 +94,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   exec,
   inspect: (client, args) => {
     const { engine } = client
-    const missing = flagsOf('inspect', args).rest.find((name) => !engine.find(name) && !engine.images.has(name))
+    const missing = flagsOf('inspect', args).rest.find((name) => !client.find(name) && !engine.images.has(name))
     client.end(missing === undefined ? 0 : 1, `Error: No such object: ${missing ?? ''}`)
   },
   history: (client, args) => {
@@ -134,8 +134,8 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   top: needsRunning,
   port: needsRunning,
   ...Object.fromEntries(
-    `commit cp diff events export import info load login logout plugin push rename save search
-     stats update version volume`
+    `builder buildx commit config context cp diff events export image-prune import info load login logout manifest node plugin push
+     rename save search secret service stack stats swarm trust update version volume`
       .split(/\s+/)
       .map((name) => [name, nothing] as const),
   ),
@@ -156,7 +156,7 @@ function each(
     if (--open === 0) finish(client, last)
   }
   for (const name of meant) {
-    const container = client.engine.find(name)
+    const container = client.find(name)
     if (container) act(container, answer)
     else answer(mayBeMissing ? undefined : `No such container: ${name}`)
   }
@@ -165,14 +165,13 @@ function each(
 /** Removes all containers that do not run. */
 function prune(client: DockerClient): void {
   const { engine } = client
-  for (const container of engine.containers) {
-    if (container.state !== 'running') engine.remove(container, false, () => {})
-  }
-  client.end(0)
+  const names = engine.containers.flatMap(({ name, state }) => (state === 'running' ? [] : name))
+  if (names.length === 0) return client.end(0)
+  each(client, names, (container, answer) => engine.remove(container, false, () => answer()))
 }
 
 function needsRunning(client: DockerClient, args: readonly string[], command: string): void {
   const [name] = atLeastOne(flagsOf(command, args).rest)
-  const container = client.engine.find(name)
+  const container = client.find(name)
   finish(client, container?.state === 'running' ? undefined : notRunning(name, container))
 }

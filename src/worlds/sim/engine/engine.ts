@@ -9,6 +9,7 @@ import type { RandomStream } from '../../../runtime/random.ts'
 import type { Clock } from '../power-timers.ts'
 import type { PortBinding, Ports } from '../programs/ports.ts'
 import { codeOf, exited, type Order, type Place, type Running, type Watcher } from '../programs/running.ts'
+import { isUnknown } from '../programs/unknown.ts'
 import type { Publish } from './publish.ts'
 import type { Images } from './images.ts'
 import { Container, type ContainerRequest } from './container.ts'
@@ -61,7 +62,7 @@ export class Engine {
   create(request: ContainerRequest): Container | string {
     const id = this.#newId()
     const name = request.name ?? `c${id}`
-    if (!/^[a-zA-Z0-9][a-zA-Z0-9_.-]+$/.test(name)) {
+    if (!/^[a-zA-Z0-9][a-zA-Z0-9_.-]+$/.test(name) && !isUnknown(name)) {
       return `Invalid container name (${name}), only [a-zA-Z0-9][a-zA-Z0-9_.-] are allowed`
     }
     const other = this.#containers.get(name)

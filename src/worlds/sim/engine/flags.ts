@@ -2,6 +2,8 @@
 //
 // Source: docker's own `--help`; github.com/spf13/pflag.
 
+import { isVariable } from '../programs/unknown.ts'
+
 export interface FlagSet {
   /** By their long names; those with a value, and those without. */
   readonly values: ReadonlySet<string>
@@ -46,13 +48,17 @@ export function parseFlags(args: readonly string[], flags: FlagSet): ParsedFlags
       take(name, `--${name}`, value)
     } else if (arg.startsWith('-') && arg !== '-') {
       takeShort(arg, flags, take)
-    } else {
+    } else if (!standsForOptions(arg, left)) {
       rest.push(arg)
       if (flags.stopsAtArgument) break
     }
   }
   return { values, on, rest: [...rest, ...left] }
 }
+
+/** Before other words a variable does, unless it is called as one that has an image or a container. */
+const standsForOptions = (arg: string, after: readonly string[]): boolean =>
+  isVariable(arg) && after.length > 0 && !/IMAGE|IMG|NAME|CONTAINER\}?$/i.test(arg)
 
 const TRUE: ReadonlySet<string> = new Set(['1', 't', 'T', 'true', 'TRUE', 'True'])
 

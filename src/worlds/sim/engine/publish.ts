@@ -3,6 +3,7 @@
 // Source: docker run --help; github.com/docker/go-connections/nat.
 
 import { ANY } from '../programs/ports.ts'
+import { isUnknown } from '../programs/unknown.ts'
 import { FlagsInvalid } from './flags.ts'
 
 export interface Publish {
@@ -21,8 +22,9 @@ export function parsePublish(text: string): readonly Publish[] {
   const parts = /^(?:(?:(\[[^\]]*\]|.*):)?([^:]*):)?([^:]*)$/s.exec(mapping)
   const [, address = '', outside = '', inside = ''] = parts ?? []
   if (address.includes(':') && !address.startsWith('[')) throw new FlagsInvalid(`invalid IP address: ${address}`)
+  if (isUnknown(inside)) return []
   const to = range('containerPort', inside)
-  const from = outside === '' ? undefined : range('hostPort', outside)
+  const from = outside === '' || isUnknown(outside) ? undefined : range('hostPort', outside)
   if (from && from.length !== to.length && to.length > 1) {
     throw new FlagsInvalid(`invalid ranges specified for container and host Ports: ${inside} and ${outside}`)
   }

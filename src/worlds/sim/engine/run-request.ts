@@ -1,6 +1,7 @@
 // What `docker run` and `docker create` ask for.
 
 import type { Order } from '../programs/running.ts'
+import { isUnknown, nameIn } from '../programs/unknown.ts'
 import type { ContainerRequest, RestartPolicy } from './container.ts'
 import { FlagsInvalid, parseFlags, RUN_FLAGS } from './flags.ts'
 import { parsePublish } from './publish.ts'
@@ -21,24 +22,27 @@ const STOP_MS = 10_000
 /** @throws FlagsInvalid */
 export function runRequest(args: readonly string[], { environment, unit }: Order): RunRequest {
   const { on, rest, values } = parseFlags(args, RUN_FLAGS)
-  const all = (name: string): readonly string[] => values.get(name) ?? []
-  const last = (name: string): string | undefined => all(name).at(-1)
+  const all = (flag: string): readonly string[] => values.get(flag) ?? []
+  const last = (flag: string): string | undefined => all(flag).at(-1)
+  /** What has to make sense. A name may be any word. */
+  const known = (flag: string): string | undefined => all(flag).findLast((value) => !isUnknown(value))
   const [image, ...command] = rest
   if (image === undefined) throw new FlagsInvalid('requires at least 1 argument')
-  if (/[A-Z]/.test(image.replace(/[:@].*$/, '').replace(/^[^/]*[.:][^/]*\//, '')) && !/[$`]/.test(image)) {
+  if (/[A-Z]/.test(image.replace(/[:@].*$/, '').replace(/^[^/]*[.:][^/]*\//, '')) && !isUnknown(image)) {
     throw new FlagsInvalid(`invalid reference format: repository name (${image}) must be lowercase`)
   }
-  const restart = restartPolicy(last('restart') ?? 'no')
+  const restart = restartPolicy(known('restart') ?? 'no')
   const removes = on.has('rm')
   if (removes && restart.kind !== 'no') {
     throw new FlagsInvalid('conflicting options: cannot specify both --restart and --rm')
   }
+  const name = last('name')
   const entrypoint = last('entrypoint')
-  const network = last('network') ?? last('net') ?? 'bridge'
+  const network = known('network') ?? known('net') ?? 'bridge'
   const publishes = network === 'host' ? [] : all('publish').flatMap(parsePublish)
   return {
     container: {
-      name: last('name'),
+      name: name === undefined ? undefined : nameIn(unit, name),
       image,
       argv: entrypoint === undefined || entrypoint === '' ? command : [entrypoint, ...command],
       environment,
@@ -48,10 +52,12 @@ export function runRequest(args: readonly string[], { environment, unit }: Order
       restart,
       network,
       hasInit: on.has('init'),
-      needs: [...all('volumes-from'), ...all('link')].map((needed) => needed.replace(/:.*$/, '')),
+      needs: [...all('volumes-from'), ...all('link')]
+        .map((needed) => needed.replace(/:.*$/, ''))
+        .filter((needed) => !isUnknown(needed)),
       healthMs: last('health-cmd') === undefined ? undefined : (spanOf(last('health-interval')) ?? HEALTH_MS),
-      stopSignal: signalName(last('stop-signal') ?? 'TERM'),
-      stopMs: last('stop-timeout') === undefined ? STOP_MS : Number(last('stop-timeout')) * 1_000,
+      stopSignal: signalName(known('stop-signal') ?? 'TERM'),
+      stopMs: known('stop-timeout') === undefined ? STOP_MS : Number(known('stop-timeout')) * 1_000,
     },
     isDetached: on.has('detach'),
     isProxy: !args.includes('--sig-proxy=false'),

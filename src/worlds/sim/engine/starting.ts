@@ -68,7 +68,7 @@ export function startAttached(client: DockerClient, container: Container): void 
 export function exec(client: DockerClient, args: readonly string[]): void {
   const { on, rest } = flagsOf('exec', args)
   const [name, ...argv] = atLeastOne(rest)
-  const container = client.engine.find(name)
+  const container = client.find(name)
   if (container?.state !== 'running') return finish(client, notRunning(name, container))
   if (on.has('detach')) return client.end(0)
   if (on.has('interactive') && on.has('tty')) return client.end(1, NO_TERMINAL)

@@ -6,10 +6,10 @@
 import type { UnitName } from '../../../fleet/unit.ts'
 import { behaviourOf } from '../../../machine/app.ts'
 import { type AppSpec, type AppSpecs, namesOfImage, specOf } from '../../../machine/app-spec.ts'
-import { DockerClient } from '../engine/client.ts'
+import { DockerClient, withoutGlobals } from '../engine/client.ts'
 import type { Engine } from '../engine/engine.ts'
 import type { Clock } from '../power-timers.ts'
-import { isTrue } from '../shell/conditions.ts'
+import { tested } from '../shell/conditions.ts'
 import { ShellRun } from '../shell/shell-run.ts'
 import { parseScript } from '../shell/syntax.ts'
 import { type App, AppRun } from './app-run.ts'
@@ -17,6 +17,7 @@ import { appOf } from './apps.ts'
 import { isIdle } from './idle.ts'
 import type { Ports } from './ports.ts'
 import type { Order, Place, Running, Watcher } from './running.ts'
+import { isUnknown, isVariable } from './unknown.ts'
 import { unwrapped } from './wrappers.ts'
 
 export interface ProgramParts {
@@ -31,6 +32,7 @@ export interface ProgramParts {
 type Launch = (order: Order, place: Place, watcher: Watcher) => Running | undefined
 
 const ENDS: App = { ends: { afterMs: 0, code: 0 }, onTerm: { kind: 'dies' } }
+const FOR_EVER: App = { onTerm: { kind: 'dies' } }
 const FAILS: App = { ...ENDS, ends: { afterMs: 0, code: 1 } }
 
 /** Creates the program that a command line runs; `begin` starts it. Undefined: the machine has no such program. */
@@ -43,10 +45,12 @@ export function programsOf(parts: ProgramParts): Launch {
     if (image === undefined && (name === '' || ownSpec(specs, program)?.missing)) return undefined
     const inner = unwrapped(name, order)
     if (inner) return launch({ ...order, ...inner }, place, watcher)
-    if (name === 'docker' && APART_FROM_ENGINE.has(argv[1] ?? '')) {
-      return launch({ ...order, argv: [`docker ${argv[1]}`, ...argv.slice(2)] }, place, watcher)
+    if (name === 'docker') {
+      const [command = '', ...args] = withoutGlobals(argv.slice(1))
+      if (APART_FROM_ENGINE.has(command))
+        return launch({ ...order, argv: [`docker ${command}`, ...args] }, place, watcher)
+      return new DockerClient(order, { engine: parts.engine(), launch }, watcher)
     }
-    if (name === 'docker') return new DockerClient(order, { engine: parts.engine(), launch }, watcher)
     if (SHELLS.has(name)) {
       const script = scriptOf(argv)
       const node = script === undefined ? undefined : parseScript(script)
@@ -67,13 +71,20 @@ const SHELLS: ReadonlySet<string> = new Set(['sh', 'bash', 'dash', 'ash', 'zsh']
 
 /** What a program does that starts no other one. Undefined: the machine does not have it. */
 function appFor(order: Order, name: string, { assumed, specs }: ProgramParts): App | undefined {
-  const { argv, image, isDaemon, unit } = order
+  const { argv, assumptions, image, isDaemon, unit } = order
   const [program = '', ...args] = argv
-  const behaviour = behaviourOf(argv)
+  if (name === 'sleep' && args.some(isUnknown)) return isDaemon ? FOR_EVER : ENDS
+  const behaviour = behaviourOf(argv.filter((word) => !isVariable(word)))
   if (behaviour) return behaviour
-  if (name === 'test' || name === '[') return isTrue(args) ? ENDS : FAILS
+  if (name === 'test' || name === '[') return tested(args, order) ? ENDS : FAILS
   if (SHELLS.has(name) && args.length === 0) return ENDS // it reads commands from its standard input, which is empty
-  if (!isDaemon || (isIdle(name, args) && !ownSpec(specs, program))) return ENDS
+  const ends = !isDaemon || (isIdle(name, args) && !ownSpec(specs, program))
+  if (assumptions) {
+    assumptions.isGuessed = true
+    assumptions.notifies ||=
+      image === undefined && (name === 'systemd-notify' || !(isIdle(name, args) || name.startsWith('docker')))
+  }
+  if (ends) return ENDS
   const spec = specOf(specs, unit, image === undefined ? [program] : namesOfImage(image))
   if (image === undefined && spec?.missing) return undefined
   if (!spec) assumed(unit, image ?? program)

@@ -1,5 +1,7 @@
 // Programs that only start another one in some way: `/usr/bin/env A=b`, `timeout 10`, `nice -n 5`.
 
+import { isVariable } from './unknown.ts'
+
 interface Wrapped {
   readonly argv: readonly string[]
   readonly environment: Readonly<Record<string, string>>
@@ -32,7 +34,7 @@ export function unwrapped(name: string, { argv, environment }: Wrapped): Wrapped
     const [, variable, value = ''] = ASSIGNMENT.exec(arg) ?? []
     if (variable !== undefined) added[variable] = value
     else if (wrapper.valued.test(arg)) i++
-    else if (!arg.startsWith('-')) break
+    else if (!arg.startsWith('-') && !(wrapper.before === 0 && isVariable(arg) && i + 1 < argv.length)) break
   }
   const rest = argv.slice(i + wrapper.before)
   return rest.length === 0 ? undefined : { argv: rest, environment: { ...environment, ...added } }

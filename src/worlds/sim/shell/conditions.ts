@@ -2,6 +2,9 @@
 //
 // Source: POSIX.1-2017, XCU "test".
 
+import type { Order } from '../programs/running.ts'
+import { isUnknown } from '../programs/unknown.ts'
+
 const COMPARISONS: Readonly<Record<string, (a: string, b: string) => boolean>> = {
   '=': (a, b) => a === b,
   '==': (a, b) => a === b,
@@ -15,7 +18,12 @@ const COMPARISONS: Readonly<Record<string, (a: string, b: string) => boolean>> =
 }
 
 /** @param args what follows `test`, `[` or `[[` */
-export function isTrue(args: readonly string[]): boolean {
+export function tested(args: readonly string[], { assumptions }: Order): boolean {
+  if (assumptions && args.some((arg) => isUnknown(arg) || /^-[a-mo-yA-Z]$/.test(arg))) assumptions.isGuessed = true
+  return isTrue(args)
+}
+
+function isTrue(args: readonly string[]): boolean {
   const words = /^\]\]?$/.test(args.at(-1) ?? '') ? args.slice(0, -1) : args
   const [first, second, third] = words
   if (first === undefined) return false

@@ -4,7 +4,7 @@
 import type { Exit } from '../../../fleet/manager/processes.ts'
 import type { Clock } from '../power-timers.ts'
 import { exited, type Order, type Place, type Running, type Watcher } from '../programs/running.ts'
-import { isTrue } from './conditions.ts'
+import { tested } from './conditions.ts'
 import { FAILED, type Commands, type Done, Flow, SUCCEEDED, type RunMode } from './flow.ts'
 import { type Node, parseScript } from './syntax.ts'
 import { expanded } from './words.ts'
@@ -50,7 +50,7 @@ export class ShellRun implements Running, Commands {
     this.#place = place
     this.#watcher = watcher
     this.#variables = new Map(Object.entries(order.environment))
-    this.#hasOthers = order.image !== undefined
+    this.#hasOthers = order.image !== undefined || order.hasOtherVariables === true
   }
 
   begin(): void {
@@ -86,7 +86,7 @@ export class ShellRun implements Running, Commands {
       case '[':
       case '[[':
       case 'test':
-        return done(isTrue(args) ? SUCCEEDED : FAILED)
+        return done(tested(args, this.#order) ? SUCCEEDED : FAILED)
       case 'exec':
         if (args.length === 0) return done(SUCCEEDED)
         return this.#launch(args, 'last', (result) => done({ ...result, leaves: 'script' }))

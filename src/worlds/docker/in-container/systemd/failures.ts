@@ -12,7 +12,14 @@ export interface FailuresOptions {
   readonly say: (fact: ServiceFact, at: number) => void
 }
 
-const NO_REQUIREMENT = 'dependency'
+/** Results of a job that fails before its unit has changed, and what they mean. */
+const NOT_BEGUN: ReadonlyMap<string, string> = new Map([
+  ['dependency', 'a unit that it requires did not start'],
+  ['assert', 'an assertion in its file does not hold'],
+])
+
+/** By the second its `ExecCondition=` has had the start passed over. */
+const NO_FAILURES: ReadonlySet<string> = new Set(['success', 'exec-condition'])
 
 export class Failures {
   readonly #options: FailuresOptions
@@ -28,13 +35,13 @@ export class Failures {
   hear(unit: UnitName, { Result: result }: Properties): void {
     if (typeof result !== 'string' || (this.#results.get(unit) ?? 'success') === result) return
     this.#results.set(unit, result)
-    if (result !== 'success') void this.#tell(unit, result)
+    if (!NO_FAILURES.has(result)) void this.#tell(unit, result)
   }
 
   jobEnded(unit: UnitName, result: string): void {
     const { machine, say } = this.#options
-    const says = 'a unit that it requires did not start'
-    if (result === NO_REQUIREMENT) say({ kind: 'unit.failed', machine, unit, result, says }, Date.now())
+    const says = NOT_BEGUN.get(result)
+    if (says !== undefined) say({ kind: 'unit.failed', machine, unit, result, says }, Date.now())
   }
 
   async #tell(unit: UnitName, result: string): Promise<void> {
