@@ -184,7 +184,7 @@ describe('the command line', () => {
     [
       'units where no machine runs any',
       () => ['run', scenario('duo'), '--units', file('a.service', '[Service]\nExecStart=/usr/bin/app\n')],
-      /duo\.json: no machine runs units, expected one with fleet$/,
+      /duo\.json: no machine runs units, expected a group with "units: \{\}", or in a schedule a machine with "fleet"$/,
     ],
   ])('%s is wrong usage, in one line, and nothing is started', (_, args, message) => {
     const { status, stdout, lines } = seatrial(...args())

@@ -19,6 +19,9 @@ import { readSchedule, readSetting } from './files.ts'
  */
 export const topologyOf = async (text: string): Promise<Topology> => (await clusterOf(text)).topology
 
+/** What to write where units have no machine. */
+export const WITH_FLEET = 'expected a group with "units: {}", or in a schedule a machine with "fleet"'
+
 /** A cluster as a hunt takes it. */
 export interface OwnCluster extends Omit<Partial<Setting>, 'topology'> {
   readonly topology: Topology

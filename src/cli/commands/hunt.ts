@@ -25,7 +25,7 @@ import { openDirectory } from '../run-directory.ts'
 import { show, showFiles } from '../show.ts'
 import { refuse } from '../slips.ts'
 import { paint, print, warn } from '../terminal.ts'
-import { clusterOf, neverOpen, takenFrom } from '../topologies.ts'
+import { clusterOf, neverOpen, takenFrom, WITH_FLEET } from '../topologies.ts'
 import { readUnits } from '../units-folder.ts'
 
 export interface HuntCommandOptions extends ContainerFlags {
@@ -83,7 +83,7 @@ export async function huntCommand(options: HuntCommandOptions, command?: Command
   for (const why of own ? neverOpen(own) : []) warn(`${paint.yellow('untried')}  ${why}`)
   const unitFiles = options.units === undefined ? own?.unitFiles : readUnits(options.units)
   if (unitFiles && (own ? !hasFleet(own.topology) : options.fleet === 'never')) {
-    throw new UsageError('--units: no machine would run them, expected some with fleet')
+    throw new UsageError(`--units: no machine would run them, ${own ? WITH_FLEET : 'since --fleet is never'}`)
   }
   refuseShard(options)
   if (own && unitFiles && options.units !== undefined) {

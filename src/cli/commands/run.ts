@@ -13,6 +13,7 @@ import { type RecordedRun, recordRun } from '../record-run.ts'
 import { show } from '../show.ts'
 import { refuseTypos } from '../slips.ts'
 import { progress } from '../progress.ts'
+import { WITH_FLEET } from '../topologies.ts'
 import { readUnits } from '../units-folder.ts'
 import type { WorldName } from '../worlds.ts'
 
@@ -32,7 +33,7 @@ export async function runCommand(file: string | undefined, options: RunOptions, 
   if (file === undefined) throw new UsageError('expected a schedule, or --compose with services of your own')
   const read = await readSchedule(file)
   const schedule = options.units === undefined ? read : withUnits(read, readUnits(options.units))
-  if (schedule === undefined) throw new UsageError(`${file}: no machine runs units, expected one with fleet`)
+  if (schedule === undefined) throw new UsageError(`${file}: no machine runs units, ${WITH_FLEET}`)
   refuseTypos(file, schedule)
   const seeded = options.seed === undefined ? schedule : { ...schedule, seed: options.seed }
   const { result, written } = await runSchedule(seeded, file, options)
