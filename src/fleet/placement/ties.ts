@@ -56,8 +56,8 @@ function read({ name, options }: Written): Ties {
 }
 
 /**
- * Whether it needs a unit that is not to be on its machine, or one that does so in turn: systemd does not start it then, however long
- * one waits.
+ * Whether it needs a unit that is not to be on its machine, or one that does so in turn, or cannot have them all at once: systemd may
+ * never start it then, however long one waits.
  * @param here undefined: that unit is not to be on the machine
  */
 export function lacksUnit(first: Unit, here: (name: UnitName) => Unit | undefined): boolean {
@@ -67,7 +67,21 @@ export function lacksUnit(first: Unit, here: (name: UnitName) => Unit | undefine
     if (unit === undefined) return true
     for (const next of tiesOf(unit).needs) needed.add(next)
   }
-  return false
+  return isAtOdds(first, needed, here)
+}
+
+/** Whether it, or one that it needs, conflicts with one that it is stopped with. */
+function isAtOdds(first: Unit, needed: ReadonlySet<UnitName>, here: (name: UnitName) => Unit | undefined): boolean {
+  if (tiesOf(first).follows.length === 0) return false
+  const followed = new Set([first])
+  for (const unit of followed)
+    for (const next of tiesOf(unit).follows.flatMap((name) => here(name) ?? [])) followed.add(next)
+  const starts = (name: UnitName): boolean => name === first.name || needed.has(name)
+  return [...followed].some((one) =>
+    [...followed].some(
+      ({ name }) => name !== one.name && tiesOf(one).rivals.includes(name) && (starts(name) || starts(one.name)),
+    ),
+  )
 }
 
 /**

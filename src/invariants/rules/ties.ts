@@ -50,18 +50,26 @@ function namesItsService(name: UnitName): readonly [string | undefined, string] 
   return [name.endsWith('.timer') ? 'Timer' : name.endsWith('.path') ? 'Path' : undefined, 'Unit']
 }
 
-/** Whether all that it needs is there, and all that those need. @param there undefined: it is not */
-export function hasAllItNeeds(
-  unit: Unit,
-  there: (name: UnitName) => Unit | undefined,
-  seen = new Set<Unit>(),
-): boolean {
-  if (seen.has(unit)) return true
-  seen.add(unit)
-  return tiesOf(unit).needs.every((name) => {
-    const other = there(name)
-    return other !== undefined && hasAllItNeeds(other, there, seen)
-  })
+/**
+ * Whether all that it needs is there, and all that those need; and none of them stops another, or one that another is stopped with.
+ * @param there undefined: it is not
+ */
+export function hasAllItNeeds(unit: Unit, there: (name: UnitName) => Unit | undefined): boolean {
+  if (tiesOf(unit).follows.length === 0) return true
+  const [needed, followed] = [reached(unit, 'needs', there), reached(unit, 'follows', there)]
+  const stops = (one: Unit, other: Unit): boolean => one.name !== other.name && tiesOf(one).rivals.includes(other.name)
+  return needed.every(
+    (one) =>
+      tiesOf(one).needs.every((name) => there(name) !== undefined) &&
+      !followed.some((other) => stops(one, other) || stops(other, one)),
+  )
+}
+
+/** The unit, and those that are there and that it has such a tie to, also in turn. */
+function reached(first: Unit, tie: Tie, there: (name: UnitName) => Unit | undefined): readonly Unit[] {
+  const units = new Set([first])
+  for (const unit of units) for (const next of tiesOf(unit)[tie].flatMap((name) => there(name) ?? [])) units.add(next)
+  return [...units]
 }
 
 /** Of the units of a machine, those that are only to be loaded, and that systemd may start because of one that is to run. */
@@ -69,13 +77,13 @@ export function onCall(
   units: ReadonlyMap<UnitName, { readonly unit: Unit; readonly targetState: TargetState }>,
 ): ReadonlySet<UnitName> {
   const isToRun = (name: UnitName): boolean => units.get(name)?.targetState === 'launched'
-  const reached = new Set([...units.keys()].filter(isToRun))
-  if (reached.size === units.size) return NONE
-  for (const name of reached) {
+  const started = new Set([...units.keys()].filter(isToRun))
+  if (started.size === units.size) return NONE
+  for (const name of started) {
     const { unit } = units.get(name) ?? {}
-    for (const next of unit ? tiesOf(unit).starts : []) if (units.has(next)) reached.add(next)
+    for (const next of unit ? tiesOf(unit).starts : []) if (units.has(next)) started.add(next)
   }
-  return new Set([...reached].filter((name) => !isToRun(name)))
+  return new Set([...started].filter((name) => !isToRun(name)))
 }
 
 const NONE: ReadonlySet<UnitName> = new Set()

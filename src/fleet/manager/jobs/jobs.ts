@@ -65,7 +65,11 @@ export class Jobs {
   *start(name: UnitName): Program<Outcome<void>> {
     if (this.isNamed(name)) {
       const plan: Plan = new Map()
-      const problem = planStart(plan, name, this.#links, (each) => this.#problem(each))
+      const problem = planStart(plan, name, this.#links, {
+        problem: (each) => this.#problem(each),
+        isDown: (each) =>
+          !this.#jobs.has(each) && !this.#unit(each)?.run.starting && /ended|failed/.test(seen(this.#unit(each))),
+      })
       if (problem !== undefined) return fail(problem)
       yield* this.#take(plan)
     } else {

@@ -9,8 +9,8 @@ import type { Relation, Relations } from '../read/relations.ts'
 type Link =
   /** They are started with it; it fails where the first kind does, or the second is not up already. */
   | ('requires' | 'requisite' | 'wants')
-  /** They are stopped when it starts. */
-  | 'conflicts'
+  /** They are stopped when it starts, by its own file or by theirs. */
+  | ('conflicts' | 'conflictedBy')
   /** They come first, or later. */
   | ('after' | 'before')
   /** They are stopped with it, and started again with it. */
@@ -29,7 +29,7 @@ const MEANING: { readonly [Kind in Relation]: { readonly own?: Link; readonly ot
   bindsTo: { own: 'requires', others: ['stopsWith', 'failsWith', 'endsWith'] },
   wants: { own: 'wants', others: [] },
   partOf: { others: ['stopsWith'] },
-  conflicts: { own: 'conflicts', others: ['conflicts'] },
+  conflicts: { own: 'conflicts', others: ['conflictedBy'] },
   after: { own: 'after', others: ['before'] },
   before: { own: 'before', others: ['after'] },
   onFailure: { own: 'onFailure', others: [] },

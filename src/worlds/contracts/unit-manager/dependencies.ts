@@ -92,6 +92,40 @@ export function dependencyPromises(machine: () => UnitMachine): void {
     }
   })
 
+  promise('a unit that needs one that it conflicts with is not started', machine, async (on) => {
+    const [a, b, c] = [on.name('a.service'), on.name('b.service'), on.name('c.service')]
+    const [requires, hasToFind] = [`Requires=${a}`, `Requisite=${a}`].map((need) =>
+      unit([need, `Conflicts=${a}`], SLEEPS),
+    )
+    await on.put({ [a]: service(SLEEPS), [b]: requires as string, [c]: hasToFind as string })
+    expect([(await on.start(b)).kind, (await on.start(c)).kind]).toEqual(['fail', 'fail'])
+  })
+
+  promise('a rival that does not run takes nobody with it', machine, async (on) => {
+    const [a, part, rival] = [on.name('a.service'), on.name('part.service'), on.name('rival.service')]
+    await on.put({ [rival]: service(SLEEPS), [a]: unit([`Conflicts=${rival}`], SLEEPS) })
+    await on.launch(part, unit([`PartOf=${rival}`], SLEEPS))
+    await on.reaches(part, RUNS)
+    await on.start(a)
+    await on.reaches(a, RUNS)
+    expect(on.shown(part)).toBe(RUNS)
+  })
+
+  promise(
+    'one that runs, and would take the unit itself with it, stays; whose file asked for that is refused',
+    machine,
+    async (on) => {
+      const [asks, asked, rival] = [on.name('asks.service'), on.name('asked.service'), on.name('rival.service')]
+      const part = `PartOf=${rival}`
+      await on.put({ [asks]: unit([part, `Conflicts=${rival}`], SLEEPS), [asked]: unit([part], SLEEPS) })
+      await on.launch(rival, unit([`Conflicts=${asked}`], SLEEPS))
+      await on.reaches(rival, RUNS)
+      expect([(await on.start(asks)).kind, (await on.start(asked)).kind]).toEqual(['fail', 'ok'])
+      await on.reaches(asked, RUNS)
+      expect(on.shown(rival)).toBe(RUNS)
+    },
+  )
+
   promise('a requisite has to run already, and is not started', machine, async (on) => {
     const [a, b] = [on.name('a.service'), on.name('b.service')]
     await on.put({ [a]: service(SLEEPS), [b]: unit([`Requisite=${a}`, `After=${a}`], SLEEPS) })
