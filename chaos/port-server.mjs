@@ -1,9 +1,12 @@
 // The first process of a container that stands in for the os of a machine: it hands what is posted on to one port of the
-// machine, the one of its disk or the one of its unit manager, and answers what that port answers.
+// machine, that of its disk, of its unit manager or of its command lines, and answers what that port answers.
 
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
 import { createServer } from 'node:http'
-import { argv, env } from 'node:process'
+import { argv, env, kill } from 'node:process'
 import { text } from 'node:stream/consumers'
+import { setTimeout as pause } from 'node:timers/promises'
 
 const [, , root, listenPort, kind, publicKey] = argv
 const load = (module) => import(`${root}/src/${module}.ts`)
@@ -14,6 +17,7 @@ const open = {
     return diskPort({ root: `${root}/os`, table: `${root}/slots-table`, publicKey })
   },
   units: unitsPort,
+  commands: commandsPort,
 }
 const port = await open[kind]()
 
@@ -23,6 +27,28 @@ createServer((request, response) => {
     port(JSON.parse(body), { answer: (value) => response.end(JSON.stringify({ value })), open: true })
   })
 }).listen(Number(listenPort), '0.0.0.0')
+
+/** Command lines, each in a process group of its own, as a unit has a cgroup. It is there once the machine's engine answers. */
+async function commandsPort() {
+  const { startSystemd } = await load('worlds/docker/in-container/systemd/start')
+  const systemd = startSystemd(JSON.parse(env.SEATRIAL_MACHINE))
+  const environment = { PATH: env.PATH, DOCKER_HOST: `unix:///proc/${systemd}/root/run/docker.sock` }
+  const exits = new Map()
+  function start([program, ...args]) {
+    const child = spawn(program, args, { env: environment, detached: true, stdio: ['ignore', 'ignore', 'pipe'] })
+    const ended = ([[code, signal], says]) =>
+      signal === null ? { kind: 'exited', code, says } : { kind: 'killed', signal: signal.slice(3), says }
+    exits.set(child.pid, Promise.all([once(child, 'exit'), text(child.stderr)]).then(ended))
+    return child.pid
+  }
+  while ((await exits.get(start(['docker', 'version']))).code !== 0) await pause(100)
+  const asked = {
+    start: (request) => start(request.argv),
+    wait: (request) => exits.get(request.process),
+    signal: (request) => kill(-request.process, `SIG${request.signal}`),
+  }
+  return async (request, reply) => reply.answer(await asked[request.kind](request))
+}
 
 /** Each answer brings what the manager shows by then; `watch` has one when that has changed. */
 async function unitsPort() {

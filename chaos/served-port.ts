@@ -22,7 +22,7 @@ const SERVER = 'port-server.mjs'
 export async function portServer(
   docker: Dockerode,
   options: Dockerode.ContainerCreateOptions,
-  serves: readonly ['disk', string] | readonly ['units'],
+  serves: readonly ['disk', string] | readonly ['units' | 'commands'],
 ): Promise<MachineContainer> {
   const entry = [`${PACKAGE}/${SERVER}`, PACKAGE, String(WIRE_LISTEN_PORT), ...serves]
   const container = await docker.createContainer({ ...options, Entrypoint: ['/usr/local/bin/node', ...entry] })

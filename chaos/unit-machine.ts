@@ -1,22 +1,14 @@
 // A machine in a container whose real systemd is under test, through fleet's unit manager: that runs in the machine, and what it
 // shows is brought here.
 
-import { randomBytes } from 'node:crypto'
 import type { ManagedUnit, UnitManager, Until } from '../src/fleet/manager/manager.ts'
 import type { Fact } from '../src/history/event.ts'
-import { QUICK, QUICK_FLEET } from '../src/machine/tuning.ts'
 import { Mailbox } from '../src/runtime/mailbox.ts'
 import { Call, type Outcome, type Program } from '../src/runtime/operation.ts'
-import { STOP_TIMEOUT_MS, type UnitMachine } from '../src/worlds/contracts/unit-manager.ts'
-import { findEngine } from '../src/worlds/docker/engine/find-engine.ts'
-import { ensureImages } from '../src/worlds/docker/images/ensure-images.ts'
+import type { UnitMachine } from '../src/worlds/contracts/unit-manager.ts'
 import { APP_PORT } from '../src/worlds/docker/in-container/config.ts'
-import { unitHostOf } from '../src/worlds/docker/provisioning/unit-host.ts'
-import { osOptions, type Plan } from '../src/worlds/docker/provisioning/machine-options.ts'
-import { createNetwork, createPod } from '../src/worlds/docker/provisioning/pods.ts'
-import { runLabels } from '../src/worlds/docker/cleanup/run-labels.ts'
-import { sweep } from '../src/worlds/docker/cleanup/sweep.ts'
-import { portServer, ServedPort } from './served-port.ts'
+import { servedMachine } from './served-machine.ts'
+import type { ServedPort } from './served-port.ts'
 
 const PORT = 'units'
 
@@ -24,27 +16,12 @@ const PORT = 'units'
 const TELL_MS = 50
 
 export async function openUnitMachine(): Promise<UnitMachine> {
-  const engine = await findEngine()
-  const { docker } = engine
-  const runId = `seatrial-${process.pid}-${randomBytes(4).toString('hex')}`
-  const epochMs = Date.now()
-  const plan: Plan = {
-    ...{ runId, labels: runLabels(runId), images: await ensureImages(engine), topology: { machines: [] } },
-    ...{ tuning: { ...QUICK, fleet: { ...QUICK_FLEET, stopTimeoutMs: STOP_TIMEOUT_MS } }, seed: 1, epochMs },
-    ...{ startsAt: epochMs, platform: undefined, publicKey: undefined, unitHost: await unitHostOf(docker) },
-  }
-  await createNetwork(docker, plan)
-  const spec = { id: 'm0', roles: [], group: '', strategy: 'off' as const, fleet: { metadata: {} } }
-  const pod = await createPod(docker, plan, spec)
-  const options = osOptions(plan, spec)
-  const os = await portServer(docker, { ...options, name: `${options.name}-units` }, ['units'])
-  await os.start()
-  const served = new ServedPort(PORT, pod, os, epochMs)
-  await served.up()
+  const machine = await servedMachine(PORT)
+  const { pod, served } = machine
   const manager = new RemoteManager(served)
   return {
     manager,
-    hostName: spec.id,
+    hostName: machine.id,
     run: (program) => served.run(program),
     async serves(port) {
       if (port !== APP_PORT) throw new Error(`port ${port} is not published`)
@@ -61,8 +38,7 @@ export async function openUnitMachine(): Promise<UnitMachine> {
     },
     async close() {
       manager.close()
-      served[Symbol.dispose]()
-      await sweep(engine, { runId })
+      await machine.close()
     },
   }
 }

@@ -42,7 +42,7 @@ export function clientPromises(bench: () => CommandBench): void {
 
   promise('flags are read as they are meant, and others refused', bench, async (on) => {
     await on.all('0 run --rm -eA=b -e C --label=x -l y --dns 192.0.2.1 --net=host -v /srv:/srv:ro IMAGE true')
-    await on.all('0 run --rm=true --privileged --log-driver none -w / -u 0 --read-only IMAGE true')
+    await on.all('0 run --rm=true --no-healthcheck --log-driver none -w / -u 0 --read-only IMAGE true')
     await on.all(
       '125 run --no-such-flag IMAGE true',
       '125 run -p 80:x IMAGE true',
