@@ -11,7 +11,7 @@ const CLEAR = 'docker ps -aq | xargs -r docker rm -f -v && docker network prune 
 
 commandLineContract('a machine in a container', async () => {
   const image = await debianBase(await findEngine(), { report: () => {}, installTool: async () => false })
-  const { served, ...power } = await servedMachine('commands')
+  const { served, powerCut, close } = await servedMachine('commands')
   const machine: CommandMachine = {
     image,
     async start(argv) {
@@ -23,7 +23,7 @@ commandLineContract('a machine in a container', async () => {
         signal: async (signal) => void (await served.ask({ kind: 'signal', process, signal })),
       }
     },
-    powerCut: power.powerCut,
+    powerCut,
   }
   return {
     async machine() {
@@ -31,6 +31,6 @@ commandLineContract('a machine in a container', async () => {
       if (cleared.kind !== 'exited' || cleared.code !== 0) throw new Error(`not cleared: ${cleared.says}`)
       return machine
     },
-    close: power.close,
+    close,
   }
 })

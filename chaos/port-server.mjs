@@ -31,11 +31,10 @@ createServer((request, response) => {
 /** Command lines, each in a process group of its own, as a unit has a cgroup. It is there once the machine's engine answers. */
 async function commandsPort() {
   const { startSystemd } = await load('worlds/docker/in-container/systemd/start')
-  const systemd = startSystemd(JSON.parse(env.SEATRIAL_MACHINE))
-  const environment = { PATH: env.PATH, DOCKER_HOST: `unix:///proc/${systemd}/root/run/docker.sock` }
+  startSystemd(JSON.parse(env.SEATRIAL_MACHINE))
   const exits = new Map()
   function start([program, ...args]) {
-    const child = spawn(program, args, { env: environment, detached: true, stdio: ['ignore', 'ignore', 'pipe'] })
+    const child = spawn(program, args, { env: { PATH: env.PATH }, detached: true, stdio: ['ignore', 'ignore', 'pipe'] })
     const ended = ([[code, signal], says]) =>
       signal === null ? { kind: 'exited', code, says } : { kind: 'killed', signal: signal.slice(3), says }
     exits.set(child.pid, Promise.all([once(child, 'exit'), text(child.stderr)]).then(ended))

@@ -20,8 +20,8 @@ export interface ServedMachine {
   readonly pod: Pod
   readonly served: ServedPort
   /** Resolves once it has power again, and its server answers. */
-  powerCut(): Promise<void>
-  close(): Promise<void>
+  readonly powerCut: () => Promise<void>
+  readonly close: () => Promise<void>
 }
 
 /** @param serves its unit manager, or its command lines, for which it can pull images too */

@@ -111,6 +111,14 @@ test('and so is one that fails after the reboot', () => {
   expect(verdictOf('replicas-available', steps)).toMatchObject(saying(/had failed on app-1 \(exit-code\): .*in use/))
 })
 
+test.each([
+  'docker ps -aq -f name=web | xargs -r docker rm -f',
+  '[ $$(docker ps -aq -f name=web | wc -l) -eq 0 ] || docker rm web',
+])('but not where a script clears its name: %s', (script) => {
+  const command = `/usr/bin/docker run --name web -p 80:80 web\nExecStartPre=/bin/sh -c "${script}"`
+  expect(verdictOf('replicas-available', [...replicas(command), ...inTurn])?.kind).toBe('holds')
+})
+
 test('of many machines that reboot at once a few are named', () => {
   const groups = { app: { machines: 40, channel: false, strategy: 'reboot' } }
   const steps = Array.from({ length: 40 }, (_, index) => ask(`app-${index + 1}`, 0))

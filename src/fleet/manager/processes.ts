@@ -1,5 +1,5 @@
-// The processes of units, as the manager starts and ends them: a port, so that one manager runs simulated processes and
-// real containers. A process ends with its machine's power.
+// The processes of units, as the manager starts and ends them: a port, so that the model of systemd knows no
+// world. A process ends with its machine's power.
 
 import { Call, type Outcome } from '../../runtime/operation.ts'
 import type { UnitName } from '../unit.ts'

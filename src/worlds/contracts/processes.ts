@@ -1,5 +1,5 @@
-// What a machine promises of the processes that its unit manager starts, once, for every world: simulated processes and
-// real ones run this very body. What a world brings: `processes/bench.ts`.
+// What a simulated machine promises of the processes that the model of systemd starts; a real one has systemd itself, which
+// unit-manager.ts holds to the same. What a world brings: `processes/bench.ts`.
 
 import { describe } from '@jest/globals'
 import { opened } from './opened.ts'

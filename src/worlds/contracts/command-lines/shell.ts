@@ -25,11 +25,54 @@ const SCRIPTS: readonly (readonly [script: string, code: number])[] = [
   ['sleep 0.1 & wait; exit 16', 16],
   ['false; [ "$?" = 1 ] && exit 15', 15],
   ['docker run --name data IMAGE true; docker rm $(docker ps -aq --filter name=data) && docker inspect data', 1],
+  ['(exit 3); exit 4', 4],
+  ['[ a = b -o a = a ] && test 1 -eq 1 -a 2 -eq 3', 1],
+  ['A=`echo a b`; [ "$A" = "a b" ] && echo a | grep -q b', 1],
+  ['n=0; until false; do n=$((n+1)); [ $n -ge 3 ] && exit $n; done', 3],
+  ['n=0; until false; do n=$(expr $n + 1); [ $n -eq 3 ] && exit $n; done', 3],
+  ['for i in $(seq 5); do :; done; exit $i', 5],
+  ["timeout 0.2 sh -c 'until false; do sleep 0.1; done'", 124],
+  ['timeout 60 false', 1],
+  // with -e a failure ends it, unless the script looks at it
+  ['set -e; false; exit 3', 1],
+  ["sh -ec 'true && false; exit 3'", 1],
+  ["bash -euo pipefail -c 'for i in 1 2; do false; done; exit 3'", 1],
+  ['set -o errexit; false && true; ! true; if false; then :; fi; (false; true) || :; exit 6', 6],
+  ['set -e; set +e; false; exit 6', 6],
+]
+
+/** In this order, with `web` running and `old` ended. */
+const QUESTIONS: readonly (readonly [script: string, code: number])[] = [
+  ['docker ps -q -f name=web | grep -q .', 0],
+  ['docker ps -q -f name=old | grep -q .', 1],
+  ["docker ps -aq --filter 'name=^/we$' | grep -q .", 1],
+  ['docker ps -q --filter label=role=app | grep -q .', 0],
+  ["docker ps -a --format '{{.Names}}' | grep -qx old", 0],
+  ["docker ps -a --format '{{.Names}}' | grep -qw we", 1],
+  ['[ -z "$(docker ps -aq -f name=nobody)" ] && [ $(docker ps -aq | wc -l) -eq 2 ]', 0],
+  ['[ "$(docker inspect -f "{{.State.Running}}" old)" = true ]', 1],
+  ['S=$(docker inspect -f "{{.State.Status}}" nobody 2>/dev/null || echo none); [ $S = running ]', 1],
+  ['docker container inspect IMAGE || docker image inspect web || docker inspect --type image web', 1],
+  ['docker images -q IMAGE | grep -q . && [ -z "$(docker images -q nobody:1)" ]', 0],
+  ['docker network ls | grep -q shop || docker network create --internal shop; docker network inspect shop', 0],
+  ['docker volume inspect none || docker volume rm none', 1],
+  ['docker create --name third -v data:/data IMAGE true; docker volume ls | grep -q data', 0],
+  ['docker rename third fourth && docker inspect fourth && docker rename fourth web', 1],
+  ['docker rm $(docker ps -aq -f status=exited) && docker inspect old', 1],
+  ['docker ps -aq -f name=nobody | xargs -r docker rm', 0],
+  ['docker ps -aq -f name=nobody | xargs docker rm', 123],
+  ['docker ps -aq -f name=fourth | xargs -I {} docker rm {} && docker inspect fourth', 1],
+  ["docker ps -a | grep web | awk '{print $1}' | xargs -n 1 docker rm -f && docker inspect web", 1],
 ]
 
 export function shellPromises(bench: () => CommandBench): void {
   promise('a script ends as its last command, or as it says', bench, async (on) => {
     for (const [script, code] of SCRIPTS) expect([script, await on.script(script)]).toEqual([script, code])
+  })
+
+  promise('a script finds out what its engine has', bench, async (on) => {
+    await on.all('0 run -d --name web -l role=app IMAGE sleep 100', '1 run --name old IMAGE false')
+    for (const [script, code] of QUESTIONS) expect([script, await on.script(script)]).toEqual([script, code])
   })
 
   promise('a script that goes on for ever ends on SIGTERM', bench, async (on) => {

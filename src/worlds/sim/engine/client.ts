@@ -19,8 +19,8 @@ export interface ClientParts {
 
 /** Groups that newer commands are sorted into: `docker container run` is `docker run`. */
 const GROUPS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
-  container: { ls: 'ps', list: 'ps' },
-  image: { ls: 'images', list: 'images', rm: 'rmi', inspect: 'inspect', prune: 'image-prune' },
+  container: { ls: 'ps', list: 'ps', inspect: 'container-inspect' },
+  image: { ls: 'images', list: 'images', rm: 'rmi', inspect: 'image-inspect', prune: 'image-prune' },
 }
 
 export class DockerClient implements Running {
@@ -51,10 +51,7 @@ export class DockerClient implements Running {
   }
 
   begin(): void {
-    const args = withoutGlobals(this.order.argv.slice(1))
-    const [first = '', ...rest] = args
-    const group = Object.hasOwn(GROUPS, first) ? GROUPS[first] : undefined
-    const [name = '', ...own] = group ? [group[rest[0] ?? ''] ?? rest[0], ...rest.slice(1)] : [first, ...rest]
+    const [name, ...own] = commandOf(this.order.argv)
     const command = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined
     try {
       if (name === '')
@@ -96,12 +93,6 @@ export class DockerClient implements Running {
     if (this.#early !== undefined && container.state === 'running') this.engine.kill(container, this.#early)
   }
 
-  /** Ends well, with these lines written. */
-  print(lines: readonly string[]): void {
-    this.#watcher.prints?.(lines)
-    this.end(0)
-  }
-
   end(code: number, says?: string): void {
     this.#end(exited(code, code === 0 ? undefined : says))
   }
@@ -116,9 +107,12 @@ export class DockerClient implements Running {
 
 const WITH_VALUE = /^(?:-H|--host|-l|--log-level|--config|-c|--context|--tlscacert|--tlscert|--tlskey)$/
 
-/** `docker -H unix:///run/docker.sock run` */
-export function withoutGlobals(args: readonly string[]): readonly string[] {
-  let i = 0
-  while (args[i]?.startsWith('-') || isVariable(args[i] ?? '')) i += WITH_VALUE.test(args[i] as string) ? 2 : 1
-  return args.slice(i)
+/** The command's name and its arguments: `docker -H unix:///run/docker.sock container ls -a` is `ps -a`. */
+export function commandOf(argv: readonly string[]): readonly [name: string, ...args: string[]] {
+  let i = 1
+  while (argv[i]?.startsWith('-') || isVariable(argv[i] ?? '')) i += WITH_VALUE.test(argv[i] as string) ? 2 : 1
+  const [first = '', second = ''] = argv.slice(i)
+  const group = Object.hasOwn(GROUPS, first) ? GROUPS[first] : undefined
+  if (!group) return [first, ...argv.slice(i + 1)]
+  return [Object.hasOwn(group, second) ? (group[second] as string) : second, ...argv.slice(i + 2)]
 }

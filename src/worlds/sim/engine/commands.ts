@@ -1,9 +1,10 @@
-// The commands of `docker`, by their names. Those that are only asked for what they print do nothing here.
+// The commands of `docker`, by their names. Those that are only asked for what they print do nothing here: queries.ts.
 
+import { nameIn } from '../programs/unknown.ts'
 import type { DockerClient } from './client.ts'
 import type { Container } from './container.ts'
 import { tagged } from './images.ts'
-import { listed } from './listing.ts'
+import { network, volume } from './named.ts'
 import { atLeastOne, finish, flagsOf, notRunning } from './replies.ts'
 import { signalName } from './run-request.ts'
 import { create, exec, run, startAttached } from './starting.ts'
@@ -52,12 +53,6 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     const [image] = atLeastOne(rest)
     client.engine.images.pull(image, client.order.unit, (problem) => finish(client, problem))
   },
-  ps: (client, args) => {
-    const all = flagsOf('ps', args).on.has('all')
-    const shown = client.engine.containers.filter(({ state }) => all || state === 'running')
-    client.print(shown.map(({ id, made, name }) => `${id} ${made.image} ${name}`))
-  },
-  images: (client) => client.print(client.engine.images.all),
   rmi: (client, args) => {
     const { on, rest } = flagsOf('rmi', args)
     const { containers, images } = client.engine
@@ -92,10 +87,16 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     container.watchers.add({ answers: () => {}, ended: () => client.end(0) })
   },
   exec,
-  inspect: (client, args) => {
-    const { engine } = client
-    const missing = flagsOf('inspect', args).rest.find((name) => !client.find(name) && !engine.images.has(name))
-    client.end(missing === undefined ? 0 : 1, `Error: No such object: ${missing ?? ''}`)
+  inspect: inspectAs('object'),
+  'container-inspect': inspectAs('container'),
+  'image-inspect': inspectAs('image'),
+  rename: (client, args) => {
+    const [from, to = ''] = atLeastOne(args)
+    const container = client.find(from)
+    finish(
+      client,
+      container ? client.engine.rename(container, nameIn(client.order.unit, to)) : `No such container: ${from}`,
+    )
   },
   history: (client, args) => {
     const [image] = atLeastOne(flagsOf('history', args).rest)
@@ -110,32 +111,17 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     for (const tag of flagsOf('build', args).values.get('tag') ?? []) client.engine.images.add(tag)
     client.end(0)
   },
-  network: (client, args) => {
-    const { rest } = flagsOf('network', args)
-    const { networks } = client.engine
-    const name = rest.at(-1) ?? ''
-    const isThere = networks.has(name)
-    const absent = isThere ? undefined : `network ${name} not found`
-    switch (rest[0]) {
-      case 'create':
-        networks.add(name)
-        return finish(client, isThere ? `network with name ${name} already exists` : undefined)
-      case 'rm':
-        networks.delete(name)
-        return finish(client, absent)
-      case 'inspect':
-        return finish(client, absent)
-      default:
-        return client.end(0)
-    }
-  },
+  network,
+  volume,
   prune,
   system: (client, args) => (args[0] === 'prune' ? prune(client) : client.end(0)),
   top: needsRunning,
   port: needsRunning,
+  pause: needsRunning,
+  unpause: needsRunning,
   ...Object.fromEntries(
-    `builder buildx commit config context cp diff events export image-prune import info load login logout manifest node plugin push
-     rename save search secret service stack stats swarm trust update version volume`
+    `builder buildx commit config context cp diff events export image-prune images import info load login logout manifest node plugin
+     ps push save search secret service stack stats swarm trust update version`
       .split(/\s+/)
       .map((name) => [name, nothing] as const),
   ),
@@ -148,7 +134,7 @@ function each(
   act: (container: Container, answer: (problem?: string) => void) => void,
   mayBeMissing = false,
 ): void {
-  const meant = atLeastOne(names.flatMap((name) => listed(client.engine, name)))
+  const meant = atLeastOne(names)
   let open = meant.length
   let last: string | undefined
   const answer = (problem?: string): void => {
@@ -159,6 +145,17 @@ function each(
     const container = client.find(name)
     if (container) act(container, answer)
     else answer(mayBeMissing ? undefined : `No such container: ${name}`)
+  }
+}
+
+function inspectAs(unsaid: string): Command {
+  return (client, args) => {
+    const { rest, values } = flagsOf('inspect', args)
+    const type = values.get('type')?.at(-1) ?? unsaid
+    const isThere = (name: string): boolean =>
+      (type !== 'image' && client.find(name) !== undefined) || (type !== 'container' && client.engine.images.has(name))
+    const missing = rest.find((name) => !isThere(name))
+    client.end(missing === undefined ? 0 : 1, `Error: No such ${type}: ${missing ?? ''}`)
   }
 }
 

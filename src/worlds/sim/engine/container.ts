@@ -22,6 +22,10 @@ export interface ContainerRequest {
   readonly restart: RestartPolicy
   readonly network: string
   readonly hasInit: boolean
+  /** `key` or `key=value` */
+  readonly labels: readonly string[]
+  /** Those that have a name: they are made with it. */
+  readonly volumes: readonly string[]
   /** Other containers, by the names that it was given for them. */
   readonly needs: readonly string[]
   /** How long it is between two looks at its health, where it has a check for that; milliseconds. */
@@ -41,7 +45,7 @@ const FIRST_FREE_PORT = 32_768
 
 export class Container implements Place {
   readonly id: string
-  readonly name: string
+  name: string
   readonly made: ContainerRequest
   state: 'created' | 'running' | 'exited' = 'created'
   exitCode = 0

@@ -41,6 +41,7 @@ export class Engine {
   readonly #containers = new Map<string, Container>()
   readonly images: Images
   readonly networks = new Set<string>(NETWORKS)
+  readonly volumes = new Set<string>()
 
   constructor(parts: EngineParts) {
     this.#parts = parts
@@ -62,18 +63,24 @@ export class Engine {
   create(request: ContainerRequest): Container | string {
     const id = this.#newId()
     const name = request.name ?? `c${id}`
-    if (!/^[a-zA-Z0-9][a-zA-Z0-9_.-]+$/.test(name) && !isUnknown(name)) {
-      return `Invalid container name (${name}), only [a-zA-Z0-9][a-zA-Z0-9_.-] are allowed`
-    }
-    const other = this.#containers.get(name)
-    if (other) {
-      return `Conflict. The container name "/${name}" is already in use by container "${other.id}". You have to remove (or rename) that container to be able to reuse that name.`
-    }
+    const refused = this.#problemWith(name)
+    if (refused !== undefined) return refused
     const missing = request.needs.find((needed) => !this.find(needed))
     if (missing !== undefined) return `No such container: ${missing}`
     const container = new Container(id, name, request, this.#parts.ports)
     this.#containers.set(name, container)
+    for (const volume of request.volumes) this.volumes.add(volume)
     return container
+  }
+
+  /** Returns the engine's error message. */
+  rename(container: Container, name: string): string | undefined {
+    const refused = this.#problemWith(name)
+    if (refused !== undefined) return refused
+    this.#forget(container)
+    container.name = name
+    this.#containers.set(name, container)
+    return undefined
   }
 
   /** Starts a container, unless it runs. */
@@ -142,6 +149,17 @@ export class Engine {
   /** The power goes. */
   powerOff(): void {
     for (const container of this.#containers.values()) container.loseAll()
+  }
+
+  #problemWith(name: string): string | undefined {
+    if (!/^[a-zA-Z0-9][a-zA-Z0-9_.-]+$/.test(name) && !isUnknown(name)) {
+      return `Invalid container name (${name}), only [a-zA-Z0-9][a-zA-Z0-9_.-] are allowed`
+    }
+    const other = this.#containers.get(name)
+    return (
+      other &&
+      `Conflict. The container name "/${name}" is already in use by container "${other.id}". You have to remove (or rename) that container to be able to reuse that name.`
+    )
   }
 
   /** Returns why it cannot run. */

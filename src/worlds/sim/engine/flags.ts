@@ -114,11 +114,11 @@ export const RUN_FLAGS: FlagSet = {
 /** Of all other commands together: no letter means two things where it matters. */
 export const OTHER_FLAGS: FlagSet = {
   values: words(`
-    build-arg cache-from detach-keys driver env env-file file filter format gateway ip-range label memory name network opt
-    password platform signal since subnet tag tail target time timeout until user username workdir`),
+    alias aux-address build-arg cache-from detach-keys driver env env-file file filter format gateway ip ip-range ipam-driver label
+    memory name network opt password platform signal since subnet tag tail target time timeout type until user username workdir`),
   switches: words(`
-    all all-tags attach debug detach details disable-content-trust follow force force-rm help interactive latest link no-cache
-    no-prune no-trunc password-stdin privileged pull quiet rm size timestamps tty volumes`),
+    all all-tags attach attachable debug detach details disable-content-trust follow force force-rm help interactive internal ipv6
+    latest link no-cache no-prune no-trunc password-stdin privileged pull quiet rm size timestamps tty volumes`),
   short: {},
 }
 

@@ -9,7 +9,12 @@ export const SAYS = 'Error response from daemon: '
 export const flagsOf = (command: string, args: readonly string[]): ParsedFlags =>
   parseFlags(args, {
     ...OTHER_FLAGS,
-    short: { ...SHORT[''], ...SHORT[command] },
+    short: {
+      ...SHORT[''],
+      ...SHORT[command],
+      ...(args[0] === 'rm' && SHORT['rm']),
+      ...(command.endsWith('inspect') && { f: 'format' }),
+    },
     stopsAtArgument: command === 'exec',
   })
 

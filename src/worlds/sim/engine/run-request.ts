@@ -36,7 +36,7 @@ export function runRequest(args: readonly string[], { environment, unit }: Order
   if (removes && restart.kind !== 'no') {
     throw new FlagsInvalid('conflicting options: cannot specify both --restart and --rm')
   }
-  const name = last('name')
+  const name = last('name')?.replace(/^\//, '')
   const entrypoint = last('entrypoint')
   const network = known('network') ?? known('net') ?? 'bridge'
   const publishes = network === 'host' ? [] : all('publish').flatMap(parsePublish)
@@ -52,6 +52,8 @@ export function runRequest(args: readonly string[], { environment, unit }: Order
       restart,
       network,
       hasInit: on.has('init'),
+      labels: all('label'),
+      volumes: all('volume').flatMap((mount) => /^\w[\w.-]*(?=:)/.exec(mount) ?? []),
       needs: [...all('volumes-from'), ...all('link')]
         .map((needed) => needed.replace(/:.*$/, ''))
         .filter((needed) => !isUnknown(needed)),

@@ -6,10 +6,12 @@
 import type { UnitName } from '../../../fleet/unit.ts'
 import { behaviourOf } from '../../../machine/app.ts'
 import { type AppSpec, type AppSpecs, namesOfImage, specOf } from '../../../machine/app-spec.ts'
-import { DockerClient, withoutGlobals } from '../engine/client.ts'
+import { commandOf, DockerClient } from '../engine/client.ts'
 import type { Engine } from '../engine/engine.ts'
+import { printedBy } from '../engine/queries.ts'
 import type { Clock } from '../power-timers.ts'
 import { tested } from '../shell/conditions.ts'
+import { shellOptions } from '../shell/options.ts'
 import { ShellRun } from '../shell/shell-run.ts'
 import { parseScript } from '../shell/syntax.ts'
 import { type App, AppRun } from './app-run.ts'
@@ -17,6 +19,7 @@ import { appOf } from './apps.ts'
 import { isIdle } from './idle.ts'
 import type { Ports } from './ports.ts'
 import type { Order, Place, Running, Watcher } from './running.ts'
+import { timed } from './timed-run.ts'
 import { isUnknown, isVariable } from './unknown.ts'
 import { unwrapped } from './wrappers.ts'
 
@@ -38,25 +41,29 @@ const FAILS: App = { ...ENDS, ends: { afterMs: 0, code: 1 } }
 /** Creates the program that a command line runs; `begin` starts it. Undefined: the machine has no such program. */
 export function programsOf(parts: ProgramParts): Launch {
   const { clock, specs } = parts
+  const asked = (argv: readonly string[]) => printedBy(parts.engine(), argv)
   const launch: Launch = (order, place, watcher) => {
     const { argv, image } = order
     const [program = ''] = argv
     const name = program.slice(program.lastIndexOf('/') + 1)
     if (image === undefined && (name === '' || ownSpec(specs, program)?.missing)) return undefined
     const inner = unwrapped(name, order)
-    if (inner) return launch({ ...order, ...inner }, place, watcher)
+    if (inner) {
+      const { limit, ...wrapped } = inner
+      const start = (told: Watcher): Running | undefined => launch({ ...order, ...wrapped }, place, told)
+      return limit ? timed(limit, clock, watcher, start) : start(watcher)
+    }
     if (name === 'docker') {
-      const [command = '', ...args] = withoutGlobals(argv.slice(1))
+      const [command, ...args] = commandOf(argv)
       if (APART_FROM_ENGINE.has(command))
         return launch({ ...order, argv: [`docker ${command}`, ...args] }, place, watcher)
       return new DockerClient(order, { engine: parts.engine(), launch }, watcher)
     }
     if (SHELLS.has(name)) {
-      const script = scriptOf(argv)
-      const node = script === undefined ? undefined : parseScript(script)
-      if (node) return new ShellRun(node, order, { clock, launch }, place, watcher)
-      const file = argv.slice(1).find((arg) => !arg.startsWith('-'))
-      if (script === undefined && file !== undefined) return launch({ ...order, argv: [file] }, place, watcher)
+      const { letters, first } = shellOptions(argv.slice(1))
+      const node = letters.has('c') && first !== undefined ? parseScript(first) : undefined
+      if (node) return new ShellRun(node, order, { clock, launch, asked }, place, watcher)
+      if (!letters.has('c') && first !== undefined) return launch({ ...order, argv: [first] }, place, watcher)
     }
     const app = appFor(order, name, parts)
     return app && new AppRun(app, parts, place, watcher)
@@ -93,12 +100,3 @@ function appFor(order: Order, name: string, { assumed, specs }: ProgramParts): A
 
 const ownSpec = (specs: AppSpecs, program: string): AppSpec | undefined =>
   Object.hasOwn(specs, program) ? specs[program] : undefined
-
-/** What a shell is given with `-c`, which may stand with other letters: `bash -lc "…"`. */
-function scriptOf(argv: readonly string[]): string | undefined {
-  const flag = argv.findIndex((arg, i) => i > 0 && /^-[a-z]*c[a-z]*$/.test(arg))
-  const before = argv.slice(1, flag)
-  return flag < 0 || before.some((arg) => !/^[-+]/.test(arg))
-    ? undefined
-    : argv.slice(flag + 1).find((arg) => !/^[-+]\w/.test(arg))
-}

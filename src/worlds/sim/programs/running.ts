@@ -15,8 +15,12 @@ export interface Running {
 export interface Watcher {
   ended(exit: Exit): void
   answers(how: Answering): void
-  /** What it has written, where somebody may look through that. */
-  prints?(lines: readonly string[]): void
+}
+
+/** What a command prints, and exits with. */
+export interface Output {
+  readonly lines: readonly string[]
+  readonly code: number
 }
 
 /** What was taken for granted of a process so far, by the programs that it has run. */

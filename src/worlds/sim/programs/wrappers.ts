@@ -1,5 +1,8 @@
 // Programs that only start another one in some way: `/usr/bin/env A=b`, `timeout 10`, `nice -n 5`.
 
+import { behaviourOf } from '../../../machine/app.ts'
+import { signalName } from '../engine/run-request.ts'
+import type { TimeLimit } from './timed-run.ts'
 import { isVariable } from './unknown.ts'
 
 interface Wrapped {
@@ -24,7 +27,10 @@ const WRAPPERS: Readonly<Record<string, { readonly valued: RegExp; readonly befo
 const ASSIGNMENT = /^([A-Za-z_]\w*)=(.*)$/s
 
 /** What such a program starts; undefined: it is none, or starts nothing. */
-export function unwrapped(name: string, { argv, environment }: Wrapped): Wrapped | undefined {
+export function unwrapped(
+  name: string,
+  { argv, environment }: Wrapped,
+): (Wrapped & { readonly limit?: TimeLimit | undefined }) | undefined {
   const wrapper = Object.hasOwn(WRAPPERS, name) ? WRAPPERS[name] : undefined
   if (!wrapper) return undefined
   const added: Record<string, string> = {}
@@ -37,5 +43,14 @@ export function unwrapped(name: string, { argv, environment }: Wrapped): Wrapped
     else if (!arg.startsWith('-') && !(wrapper.before === 0 && isVariable(arg) && i + 1 < argv.length)) break
   }
   const rest = argv.slice(i + wrapper.before)
-  return rest.length === 0 ? undefined : { argv: rest, environment: { ...environment, ...added } }
+  if (rest.length === 0) return undefined
+  const limit = name === 'timeout' ? limitOf(argv.slice(1, i), argv[i] ?? '') : undefined
+  return { argv: rest, environment: { ...environment, ...added }, limit }
+}
+
+/** @param length written as for `sleep`; 0 is no limit */
+function limitOf(flags: readonly string[], length: string): TimeLimit | undefined {
+  const ms = behaviourOf(['sleep', length])?.ends?.afterMs ?? 0
+  const signal = /(?:^| )(?:-s|--signal)[ =]?(\w+)/.exec(flags.join(' '))?.[1] ?? 'TERM'
+  return ms === 0 ? undefined : { ms, signal: signalName(signal) }
 }

@@ -1,4 +1,5 @@
-// What `[ … ]` comes to. A file that a script asks for is there.
+// What `[ … ]` comes to. A file that a script asks for is there, and what is not known equals what it is compared with: so a
+// script that waits for something goes on.
 //
 // Source: POSIX.1-2017, XCU "test".
 
@@ -19,16 +20,22 @@ const COMPARISONS: Readonly<Record<string, (a: string, b: string) => boolean>> =
 
 /** @param args what follows `test`, `[` or `[[` */
 export function tested(args: readonly string[], { assumptions }: Order): boolean {
-  if (assumptions && args.some((arg) => isUnknown(arg) || /^-[a-mo-yA-Z]$/.test(arg))) assumptions.isGuessed = true
-  return isTrue(args)
+  if (assumptions && args.some((arg) => isUnknown(arg) || /^-[b-mp-yA-Z]$/.test(arg))) assumptions.isGuessed = true
+  const words = /^\]\]?$/.test(args.at(-1) ?? '') ? args.slice(0, -1) : args
+  return split(words, '-o').some((each) => split(each, '-a').every(isTrue))
 }
 
-function isTrue(args: readonly string[]): boolean {
-  const words = /^\]\]?$/.test(args.at(-1) ?? '') ? args.slice(0, -1) : args
+function split(words: readonly string[], at: string): readonly (readonly string[])[] {
+  const index = words.indexOf(at, 1)
+  return index < 0 ? [words] : [words.slice(0, index), ...split(words.slice(index + 1), at)]
+}
+
+function isTrue(words: readonly string[]): boolean {
   const [first, second, third] = words
   if (first === undefined) return false
   if (first === '!') return !isTrue(words.slice(1))
   const compare = second !== undefined && Object.hasOwn(COMPARISONS, second) ? COMPARISONS[second] : undefined
+  if (compare && /^(?:[=!]?=|-eq|-ne)$/.test(second ?? '') && words.some(isUnknown)) return compare('0', '0')
   if (compare) return compare(first, third ?? '')
   if (first === '-z') return (second ?? '') === ''
   if (first === '-n') return (second ?? '') !== ''

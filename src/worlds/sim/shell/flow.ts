@@ -2,9 +2,10 @@
 
 import type { Exit } from '../../../fleet/manager/processes.ts'
 import type { Clock } from '../power-timers.ts'
-import { codeOf, exited } from '../programs/running.ts'
+import { codeOf, exited, type Output } from '../programs/running.ts'
 import { isIdleLoop } from './idle-loop.ts'
 import type { Link, Node } from './syntax.ts'
+import { commandOfXargs } from './xargs.ts'
 
 /**
  * How a command is run. `last`: in place of the shell, which has nothing left to do. `daemon`: it may run until it is stopped.
@@ -30,8 +31,10 @@ const PASS_MS = 100
 export interface Commands {
   /** Runs a command, whose words are as they were written. */
   run(words: readonly string[], manner: RunMode, done: Done): void
-  /** Passes the lines that commands print from now on to `through`; undefined: to nobody. */
-  captureOutput(through: ((lines: readonly string[]) => void) | undefined): void
+  /** Undefined: it is not known. */
+  outputOf(node: Node): Output | undefined
+  /** `set -e` */
+  readonly endsOnFailure: boolean
   assign(variable: string, value: string): void
   expanded(word: string): readonly string[]
   /** False: the shell ends, and nothing is to be run any more. */
@@ -41,23 +44,28 @@ export interface Commands {
 export class Flow {
   readonly #commands: Commands
   readonly #clock: Clock
+  /** For commands whose end the script looks at, or nobody: there a failure never ends it. */
+  readonly #tested: Flow
 
-  constructor(commands: Commands, clock: Clock) {
+  constructor(commands: Commands, clock: Clock, isTested = false) {
     this.#commands = commands
     this.#clock = clock
+    this.#tested = isTested ? this : new Flow(commands, clock, true)
   }
 
   run(node: Node, manner: RunMode, done: Done): void {
     if (!this.#commands.goesOn()) return
     switch (node.kind) {
       case 'command':
-        return this.#commands.run(node.words, manner, done)
+        return this.#commands.run(node.words, manner, this.#checked(done))
       case 'list':
         return this.#list([{ operator: ';', node: node.first }, ...node.rest], SUCCEEDED, manner, done)
       case 'pipe':
-        return this.#pipe(node.nodes, manner, done)
+        return this.#tested.#pipe(node.nodes, manner, this.#checked(done))
+      case 'subshell':
+        return this.run(node.node, manner, ({ exit }) => this.#checked(done)({ exit }))
       case 'not':
-        return this.run(node.node, 'step', (result) => done(codeOf(result.exit) === 0 ? FAILED : SUCCEEDED))
+        return this.#tested.run(node.node, 'step', (result) => done(codeOf(result.exit) === 0 ? FAILED : SUCCEEDED))
       case 'background':
         this.run(node.node, 'daemon', () => {})
         return done(SUCCEEDED)
@@ -72,12 +80,19 @@ export class Flow {
           done,
         )
       case 'if':
-        return this.run(node.condition, 'step', (result) => {
+        return this.#tested.run(node.condition, 'step', (result) => {
           if (result.leaves) done(result)
           else if (codeOf(result.exit) === 0) this.run(node.then, manner, done)
           else if (node.otherwise) this.run(node.otherwise, manner, done)
           else done(SUCCEEDED)
         })
+    }
+  }
+
+  #checked(done: Done): Done {
+    return (result) => {
+      const ends = this.#tested !== this && this.#commands.endsOnFailure && codeOf(result.exit) !== 0
+      done(ends ? { ...result, leaves: 'script' } : result)
     }
   }
 
@@ -87,17 +102,18 @@ export class Flow {
     if (!wanted) return this.#list(rest, last, manner, done)
     // a command that only `||` follows is the last one to run, unless it fails
     const isLast = rest.length === 0 ? manner : rest.every(({ operator }) => operator === '||') ? 'daemon' : 'step'
-    this.run(link.node, manner === 'step' ? 'step' : isLast, (result) => {
+    const flow = rest[0] && rest[0].operator !== ';' ? this.#tested : this
+    flow.run(link.node, manner === 'step' ? 'step' : isLast, (result) => {
       this.#commands.assign('?', `${codeOf(result.exit)}`)
       this.#list(rest, result, manner, done)
     })
   }
 
-  /** All run at the same time; the last one's end counts. */
+  /** All run at the same time; the last one's end counts. Where nobody knows what `grep` is given, it finds its pattern. */
   #pipe(nodes: readonly Node[], manner: RunMode, done: Done): void {
-    const [first, ...rest] = nodes
-    const pattern = rest.length === 1 && rest[0]?.kind === 'command' ? patternOf(rest[0].words) : undefined
-    if (first && pattern !== undefined) return this.#grep(first, pattern, manner, done)
+    const known = this.#commands.outputOf({ kind: 'pipe', nodes })
+    if (known) return done({ exit: exited(known.code) })
+    if (this.#xargs(nodes, done)) return
     let alive = nodes.length
     let last = SUCCEEDED
     for (const node of nodes) {
@@ -108,19 +124,21 @@ export class Flow {
     }
   }
 
-  /** `docker ps | grep web`: searches the output if the simulation knows it; otherwise the pattern counts as found. */
-  #grep(node: Node, pattern: string, manner: RunMode, done: Done): void {
-    let found = true
-    this.#commands.captureOutput((lines) => (found = lines.some((line) => line.includes(pattern))))
-    this.run(node, manner === 'step' ? 'step' : 'daemon', () => {
-      this.#commands.captureOutput(undefined)
-      done(found ? SUCCEEDED : FAILED)
-    })
+  /** `docker ps -aq | xargs -r docker rm`. False: it is no such pipe, or what goes through it is not known. */
+  #xargs(nodes: readonly Node[], done: Done): boolean {
+    const last = nodes.at(-1)
+    const input = this.#commands.outputOf({ kind: 'pipe', nodes: nodes.slice(0, -1) })
+    const words = input && last?.kind === 'command' ? commandOfXargs(last.words, input.lines) : undefined
+    if (words === undefined) return false
+    this.#commands.run(words, 'step', ({ exit }) =>
+      done(codeOf(exit) === 0 ? SUCCEEDED : { exit: exited(123, exit.says) }),
+    )
+    return true
   }
 
   #loop(loop: Extract<Node, { readonly kind: 'loop' }>, done: Done): void {
     const from = this.#clock.now()
-    this.run(loop.condition, 'step', (condition) => {
+    this.#tested.run(loop.condition, 'step', (condition) => {
       if (condition.leaves) return done(condition)
       if ((codeOf(condition.exit) === 0) === loop.until) return done(SUCCEEDED)
       this.run(loop.body, 'step', (result) => {
@@ -140,10 +158,4 @@ export class Flow {
       else this.#for(variable, rest, body, done, { exit: result.exit })
     })
   }
-}
-
-/** What `grep` looks for; undefined for other commands. */
-function patternOf([name, ...args]: readonly string[]): string | undefined {
-  if (!/^(?:.*\/)?[ef]?grep$/.test(name ?? '') || args.some((arg) => /^-[a-zA-Z]*v/.test(arg))) return undefined
-  return args.find((arg) => !arg.startsWith('-'))?.replace(/^["'^]+|["'$]+$/g, '')
 }

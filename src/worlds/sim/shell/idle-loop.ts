@@ -22,6 +22,7 @@ function isIdle(node: Node): boolean {
     case 'pipe':
       return node.nodes.every(isIdle)
     case 'not':
+    case 'subshell':
     case 'background':
       return isIdle(node.node)
     case 'loop':

@@ -3,9 +3,11 @@
 
 import type { Exit } from '../../../fleet/manager/processes.ts'
 import type { Clock } from '../power-timers.ts'
-import { exited, type Order, type Place, type Running, type Watcher } from '../programs/running.ts'
+import { exited, type Order, type Output, type Place, type Running, type Watcher } from '../programs/running.ts'
 import { tested } from './conditions.ts'
 import { FAILED, type Commands, type Done, Flow, SUCCEEDED, type RunMode } from './flow.ts'
+import { shellOptions } from './options.ts'
+import { outputOf } from './output.ts'
 import { type Node, parseScript } from './syntax.ts'
 import { expanded } from './words.ts'
 
@@ -14,11 +16,13 @@ export interface ShellParts {
   readonly clock: Clock
   /** Undefined: there is no such program. */
   readonly launch: (order: Order, place: Place, watcher: Watcher) => Running | undefined
+  /** What a command line of `docker` prints; undefined: that is not known. */
+  readonly asked: (argv: readonly string[]) => Output | undefined
 }
 
 /** What changes only the shell itself. */
 const BUILT_IN: ReadonlySet<string> = new Set(
-  ': alias cd command declare hash local readonly set shift trap type ulimit umask unset'.split(' '),
+  ': alias cd command declare hash local readonly shift trap type ulimit umask unset'.split(' '),
 )
 
 export class ShellRun implements Running, Commands {
@@ -39,8 +43,7 @@ export class ShellRun implements Running, Commands {
   /** The signal that ends it as soon as its command has ended. */
   #dies: string | undefined
   #over = false
-  /** Looks through what the command writes that runs now. */
-  #printed: ((lines: readonly string[]) => void) | undefined
+  endsOnFailure: boolean
 
   constructor(script: Node, order: Order, parts: ShellParts, place: Place, watcher: Watcher) {
     this.#script = script
@@ -50,6 +53,7 @@ export class ShellRun implements Running, Commands {
     this.#place = place
     this.#watcher = watcher
     this.#variables = new Map(Object.entries(order.environment))
+    this.endsOnFailure = shellOptions(order.argv.slice(1)).letters.get('e') ?? false
     this.#hasOthers = order.image !== undefined || order.hasOtherVariables === true
   }
 
@@ -75,6 +79,9 @@ export class ShellRun implements Running, Commands {
         return done(SUCCEEDED)
       case 'export':
         for (const word of words.slice(own + 1)) if (word.includes('=')) this.#assign(word)
+        return done(SUCCEEDED)
+      case 'set':
+        this.endsOnFailure = shellOptions(args).letters.get('e') ?? this.endsOnFailure
         return done(SUCCEEDED)
       case 'exit':
       case 'return':
@@ -111,15 +118,22 @@ export class ShellRun implements Running, Commands {
   }
 
   expanded(word: string): readonly string[] {
-    return expanded(word, { known: this.#variables, others: this.#hasOthers })
+    return expanded(word, {
+      known: this.#variables,
+      others: this.#hasOthers,
+      outputOf: (script) => {
+        const node = parseScript(script)
+        return node && this.outputOf(node)?.lines
+      },
+    })
   }
 
   assign(variable: string, value: string): void {
     this.#variables.set(variable, value)
   }
 
-  captureOutput(through: ((lines: readonly string[]) => void) | undefined): void {
-    this.#printed = through
+  outputOf(node: Node): Output | undefined {
+    return outputOf(node, { expanded: (word) => this.expanded(word), asked: this.#parts.asked })
   }
 
   goesOn(): boolean {
@@ -145,7 +159,6 @@ export class ShellRun implements Running, Commands {
         answered = true
         this.#watcher.answers(how)
       },
-      prints: (lines) => this.#printed?.(lines),
       ended: (exit) => {
         if (child) this.#children.delete(child)
         if (this.#over) return

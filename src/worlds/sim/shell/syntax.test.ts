@@ -90,11 +90,11 @@ describe('the words of a script', () => {
     ['"a $(ls) \\"b\\""', ['a $(ls) "b"']],
     ['a\\ b', ['a b']],
   ])('%s', (word, fields) => {
-    expect(expanded(word, { known, others: false })).toEqual(fields)
+    expect(expanded(word, { known, others: false, outputOf: () => undefined })).toEqual(fields)
   })
 
   test('a variable that may come from elsewhere stands for itself', () => {
-    expect(expanded('$NOBODY', { known, others: true })).toEqual(['$NOBODY'])
-    expect(expanded('"a $HOME"', { known, others: false })).toEqual(['a $HOME'])
+    expect(expanded('$NOBODY', { known, others: true, outputOf: () => undefined })).toEqual(['$NOBODY'])
+    expect(expanded('"a $HOME"', { known, others: false, outputOf: () => undefined })).toEqual(['a $HOME'])
   })
 })

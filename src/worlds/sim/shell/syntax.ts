@@ -12,6 +12,8 @@ export type Node =
   | { readonly kind: 'list'; readonly first: Node; readonly rest: readonly Link[] }
   | { readonly kind: 'pipe'; readonly nodes: readonly Node[] }
   | { readonly kind: 'not'; readonly node: Node }
+  /** `( … )`: an `exit` in it ends only that. */
+  | { readonly kind: 'subshell'; readonly node: Node }
   | { readonly kind: 'background'; readonly node: Node }
   | { readonly kind: 'loop'; readonly until: boolean; readonly condition: Node; readonly body: Node }
   | { readonly kind: 'for'; readonly variable: string; readonly words: readonly string[]; readonly body: Node }
@@ -97,7 +99,7 @@ class Parser {
     if (this.#takes('for', 'word')) return this.#for()
     if (this.#takes('if', 'word')) return this.#if()
     if (this.#takes('{', 'word')) return this.#group('}', 'word')
-    if (this.#takes('(')) return this.#group(')', 'operator')
+    if (this.#takes('(')) return { kind: 'subshell', node: this.#group(')', 'operator') }
     const words: string[] = []
     for (let token = this.#peek(); token?.kind === 'word'; token = this.#peek()) {
       if (words.length === 0 && (BEYOND.has(token.text) || ENDS_OF_LIST.has(token.text))) throw new NotUnderstood()

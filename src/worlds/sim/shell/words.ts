@@ -1,12 +1,15 @@
-// What the words of a script expand to when it runs. The output of commands is not known, nor are variables from elsewhere: such
-// a part is left as it is written, since on a real machine it is rarely empty.
+// What the words of a script expand to when it runs. The output of most commands is not known, nor are variables from elsewhere:
+// such a part is left as it is written, since on a real machine it is rarely empty.
 
+import { sumOf } from './output.ts'
 import { partEnd } from './tokens.ts'
 
 export interface Variables {
   readonly known: ReadonlyMap<string, string>
   /** There may be others, from a file that was read or from an image. */
   readonly others: boolean
+  /** What a script prints; undefined: that is not known. */
+  readonly outputOf: (script: string) => readonly string[] | undefined
 }
 
 /** Variables that every process has. */
@@ -46,8 +49,9 @@ interface Value {
 
 const VARIABLE = /\$(?:([A-Za-z_]\w*|\?)|\{([A-Za-z_]\w*)(?::?[-=]([^}]*))?\})/y
 
-/** The value of the variable at `i`; undefined where there is no variable, or its value is not known. */
+/** The value of the variable, the command or the sum at `i`; undefined where there is none, or its value is not known. */
 function valueOf(text: string, i: number, variables: Variables): Value | undefined {
+  if (text[i] === '`' || text.startsWith('$(', i)) return substituted(text, i, variables)
   VARIABLE.lastIndex = i
   const [all = '', plain, braced, otherwise] = VARIABLE.exec(text) ?? []
   if (all === '') return undefined
@@ -55,6 +59,22 @@ function valueOf(text: string, i: number, variables: Variables): Value | undefin
   const value = variables.known.get(name) ?? otherwise
   if (value === undefined && (variables.others || INHERITED.test(name))) return undefined
   return { text: value ?? '', end: i + all.length }
+}
+
+function substituted(text: string, i: number, variables: Variables): Value | undefined {
+  const end = partEnd(text, i) ?? text.length
+  const inner = text.slice(text[i] === '`' ? i + 1 : i + 2, end - 1)
+  const value = text.startsWith('$((', i)
+    ? sumOf(
+        inner
+          .slice(1, -1)
+          .replace(
+            /\$?\{?([A-Za-z_]\w*)\}?/g,
+            (_, name: string) => variables.known.get(name) ?? (variables.others ? '?' : '0'),
+          ),
+      )
+    : variables.outputOf(inner)?.join('\n')
+  return value === undefined ? undefined : { text: value, end }
 }
 
 function unquoted(part: string, variables: Variables): string {

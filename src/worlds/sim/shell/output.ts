@@ -1,0 +1,102 @@
+// What a part of a script prints, where that can be told without running anything: `$(docker ps -q)`, `docker ps | grep -q web`.
+
+import type { Output } from '../programs/running.ts'
+import { isUnknown } from '../programs/unknown.ts'
+import type { Node } from './syntax.ts'
+
+export interface Surroundings {
+  expanded(word: string): readonly string[]
+  /** What a command line of `docker` prints; undefined: that is not known. */
+  asked(argv: readonly string[]): Output | undefined
+}
+
+/** Undefined: it is not known, or the commands do more than print. */
+export function outputOf(node: Node, around: Surroundings, input?: readonly string[]): Output | undefined {
+  switch (node.kind) {
+    case 'command':
+      return printedBy(
+        node.words.flatMap((word) => around.expanded(word)),
+        around,
+        input,
+      )
+    case 'pipe':
+      return node.nodes.slice(1).reduce(
+        (before, next) => before && outputOf(next, around, before.lines),
+        outputOf(node.nodes[0] as Node, around), // a pipe has commands
+      )
+    case 'list':
+      return node.rest.reduce(
+        (before, { operator, node: next }) => {
+          if (!before || (operator !== ';' && (before.code === 0) !== (operator === '&&'))) return before
+          const more = outputOf(next, around)
+          return more && { lines: [...before.lines, ...more.lines], code: more.code }
+        },
+        outputOf(node.first, around),
+      )
+    default:
+      return undefined
+  }
+}
+
+/** A loop over more is no wait for something any more, and would stop the simulated clock. */
+const MOST_NUMBERS = 1_000
+
+const printed = (...lines: readonly string[]): Output => ({ lines, code: 0 })
+
+function printedBy(argv: readonly string[], around: Surroundings, input?: readonly string[]): Output | undefined {
+  const [program = '', ...args] = argv
+  const name = program.slice(program.lastIndexOf('/') + 1)
+  // of a list of containers the first column has their ids
+  if (name === 'awk' && /^\{ ?print \$1 ?\}$/.test(args.join(' '))) {
+    return input && printed(...input.map((line) => line.replace(/ .*/, '')))
+  }
+  if (argv.some(isUnknown)) return undefined
+  switch (name) {
+    case 'docker':
+      return around.asked(argv)
+    case 'true':
+      return printed()
+    case 'echo':
+      return args[0]?.startsWith('-') ? undefined : printed(args.join(' '))
+    case 'expr': {
+      const value = sumOf(args.join(' '))
+      return value === undefined ? undefined : printed(value)
+    }
+    case 'seq': {
+      const [from = NaN, to = NaN] = (args.length === 1 ? ['1', ...args] : args).map(Number)
+      const length = args.length <= 2 && to - from < MOST_NUMBERS ? Math.max(0, to - from + 1) : undefined
+      return length === undefined ? undefined : printed(...Array.from({ length }, (_, index) => `${from + index}`))
+    }
+    case 'grep':
+    case 'egrep':
+    case 'fgrep':
+      return input && grepped(input, args)
+    case 'wc':
+      return input && args.join() === '-l' ? printed(`${input.length}`) : undefined
+    default:
+      return undefined
+  }
+}
+
+/** What scripts count with: `i + 1`, once variables have their values. Undefined: it is more than a sum. */
+export function sumOf(text: string): string | undefined {
+  const terms = text.replace(/\s+/g, '')
+  if (!/^-?\d+(?:[-+]\d+)*$/.test(terms)) return undefined
+  return `${(terms.match(/[-+]?\d+/g) ?? []).reduce((sum, term) => sum + Number(term), 0)}`
+}
+
+/** Undefined: it has options or a pattern that mean more than they do here. */
+function grepped(input: readonly string[], args: readonly string[]): Output | undefined {
+  const letters = args
+    .filter((arg) => arg.startsWith('-'))
+    .map((arg) => arg.slice(1))
+    .join('')
+  const [pattern, file] = args.filter((arg) => !arg.startsWith('-'))
+  if (pattern === undefined || file !== undefined || /[^ceEFiqsvwx]/.test(letters)) return undefined
+  if (!/^\^?(?:[\w :/=,@-]|\.\*?)*\$?$/.test(pattern)) return undefined
+  const whole = letters.includes('x') ? `^${pattern}$` : letters.includes('w') ? `(?<!\\w)${pattern}(?!\\w)` : pattern
+  const wanted = new RegExp(whole, letters.includes('i') ? 'i' : '')
+  const found = input.filter((line) => wanted.test(line) !== letters.includes('v'))
+  const lines = letters.includes('q') ? [] : letters.includes('c') ? [`${found.length}`] : found
+  return { lines, code: found.length > 0 ? 0 : 1 }
+}
