@@ -26,6 +26,7 @@ const SCRIPTS: readonly (readonly [script: string, code: number])[] = [
   ['false; [ "$?" = 1 ] && exit 15', 15],
   ['docker run --name data IMAGE true; docker rm $(docker ps -aq --filter name=data) && docker inspect data', 1],
   ['(exit 3); exit 4', 4],
+  ['! { exit 3; }; exit 4', 3],
   ['[ a = b -o a = a ] && test 1 -eq 1 -a 2 -eq 3', 1],
   ['A=`echo a b`; [ "$A" = "a b" ] && echo a | grep -q b', 1],
   ['n=0; until false; do n=$((n+1)); [ $n -ge 3 ] && exit $n; done', 3],

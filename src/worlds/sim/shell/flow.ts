@@ -65,7 +65,10 @@ export class Flow {
       case 'subshell':
         return this.run(node.node, manner, ({ exit }) => this.#checked(done)({ exit }))
       case 'not':
-        return this.#tested.run(node.node, 'step', (result) => done(codeOf(result.exit) === 0 ? FAILED : SUCCEEDED))
+        return this.#tested.run(node.node, 'step', (result) => {
+          if (result.leaves) done(result)
+          else done(codeOf(result.exit) === 0 ? FAILED : SUCCEEDED)
+        })
       case 'background':
         this.run(node.node, 'daemon', () => {})
         return done(SUCCEEDED)
