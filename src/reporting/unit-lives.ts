@@ -115,6 +115,8 @@ class Life implements UnitLife {
   readonly #running = new Map<string, Open<CopyRun>>()
   /** By machine: its latest copy, until the manager shows that the unit is down. */
   readonly #latest = new Map<MachineId, Open<CopyRun>>()
+  /** Where its start has ended well, and only its `ExecStop=` may be left to run. */
+  readonly #worked = new Set<MachineId>()
   readonly #moving = new Map<MachineId, Open<Changing>>()
 
   constructor(name: string) {
@@ -157,6 +159,7 @@ class Life implements UnitLife {
   off(machine: MachineId, at: number): void {
     for (const [key, copy] of this.#running) if (copy.machine === machine) this.#end(key, at, `${machine} went off`)
     this.states.delete(machine)
+    this.#worked.delete(machine)
     this.#latest.delete(machine)
     this.#settle(machine, at)
   }
@@ -166,9 +169,16 @@ class Life implements UnitLife {
     if (event.active === 'active' && (event.sub === 'exited' || !this.name.endsWith('.service')))
       this.#remain(machine, event.at, index)
     else this.#end(processKey(machine, NO_PROCESS), event.at, event.active)
+    const wasStarting = this.states.get(machine)?.active === 'activating'
+    if (
+      wasStarting &&
+      (event.active === 'inactive' || event.active === 'deactivating') &&
+      this.#latest.get(machine)?.how === WELL
+    )
+      this.#worked.add(machine)
     if (event.active === 'inactive' || event.active === 'failed') {
-      const wasStarting = this.states.get(machine)?.active === 'activating'
-      this.isDone ||= wasStarting && event.active === 'inactive' && this.#latest.get(machine)?.how === WELL
+      const hasWorked = this.#worked.delete(machine)
+      this.isDone ||= hasWorked && event.active === 'inactive'
       this.#latest.delete(machine)
     }
     this.states.set(machine, event)
