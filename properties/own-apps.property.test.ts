@@ -3,14 +3,18 @@
 import { expect, test } from '@jest/globals'
 import { runTrialNow } from '../src/harness/trial.ts'
 import { reference } from '../src/machine/reference.ts'
+import { unitLives } from '../src/reporting/unit-lives.ts'
 import { parseSchedule } from '../src/schedule/codec.ts'
 import { simWorld } from '../src/worlds/sim/sim-world.ts'
 
-function verdictOf(id: string, steps: readonly object[], more: object = {}) {
+function tried(steps: readonly object[], more: object = {}) {
   const groups = { etcd: { machines: 1, channel: false }, app: { machines: 2, channel: false, units: {} } }
   const schedule = parseSchedule(JSON.stringify({ seatrial: 'cluster', version: 1, groups, steps, ...more }))
-  return runTrialNow(simWorld, schedule, reference).judgement.invariants.find((each) => each.id === id)?.verdict
+  return runTrialNow(simWorld, schedule, reference)
 }
+
+const verdictOf = (id: string, steps: readonly object[], more: object = {}) =>
+  tried(steps, more).judgement.invariants.find((each) => each.id === id)?.verdict
 
 const start = (unit: string, command: string) => ({
   ...{ when: { at: 0 }, do: 'start-unit', machine: 'app-1', unit },
@@ -69,9 +73,36 @@ test.each([
   'ExecCondition=/bin/sh -c "[ ! -f /var/lib/done ]"',
   'ExecCondition=/bin/sh -c "! grep -q rescue /proc/cmdline"',
   'ExecCondition=/bin/sh -c "test $$(cat /etc/role) = web"',
+  'ExecStartPre=/bin/sh -c "! lsof -i:5001"',
+  'ExecStartPre=/bin/sh -c "! pgrep -x web || exit 1"',
+  'ExecStartPre=/bin/sh -c "if [ -e /run/web.lock ]; then echo locked; exit 1; fi"',
+  'ExecStartPre=/bin/sh -c "while ss -ltn | grep -q :80; do sleep 1; done"',
+  'ExecStartPre=/usr/bin/test ! -f /run/web.lock',
+  'ExecStartPre=/usr/bin/test -n ${VOLUMES}\nEnvironmentFile=-/etc/default/web',
   'WatchdogSec=30',
 ])('what only the real machine can tell is taken to be as the unit needs it: %s', (line) => {
   expect(verdictOf('steady-state', [start('web.service', `/opt/bin/web\n${line}`)])?.kind).toBe('holds')
+})
+
+test.each([
+  ['/opt/bin/web\nExecStartPre=/bin/sh -c "mkdir /srv/web && docker start nobody"', /No such container: nobody/],
+  ['/opt/bin/web\nExecStartPre=/bin/sh -c "mkdir /srv/web; docker ps -q | grep -q . || exit 3"', /exited with 3$/],
+  [
+    '/bin/sh -c "[ -f /run/web.lock ] && exit 1; exec /opt/bin/web"',
+    /by a guess at what only the real machine can tell$/,
+  ],
+  ['/usr/bin/docker run --rm web:${TAG}', /invalid reference format: "web:"$/],
+])('a failure that is certain stays one, and another says that it is not: %s', (command, why) => {
+  expect(verdictOf('steady-state', [start('web.service', command)])).toMatchObject({ why: expect.stringMatching(why) })
+})
+
+test.each([
+  ['/usr/bin/true\nExecStop=/usr/bin/sleep 1', true],
+  ['/usr/bin/true\nExecStop=/usr/bin/false', false],
+  ['/usr/bin/app\nTimeoutStartSec=1', false],
+])('a job is done once its work and what follows it have ended well: %s', (command, isDone) => {
+  const { recording } = tried([start('job.service', `${command}\nType=oneshot`)])
+  expect(unitLives(recording.events).get('job.service')?.isDone).toBe(isDone)
 })
 
 test('a container that publishes a port on which it never answers has not, however it ends', () => {

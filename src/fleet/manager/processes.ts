@@ -37,6 +37,8 @@ export type Exit = (
 ) & {
   /** The last thing that the program said of what went wrong, where that is known. */
   readonly says?: string | undefined
+  /** In a simulation: the real program may end otherwise, since it goes by what only the real machine can tell. */
+  readonly isGuess?: true
 }
 
 export type Signal = 'TERM' | 'KILL' | 'HUP' | 'INT' | 'QUIT' | 'ABRT'

@@ -13,7 +13,7 @@ import type { AppSpecs } from '../../machine/app-spec.ts'
 import { MachinePlace } from './programs/machine-place.ts'
 import { Ports } from './programs/ports.ts'
 import { programsOf } from './programs/programs.ts'
-import { type Assumptions, exited, type Running } from './programs/running.ts'
+import { codeOf, exited, type Running } from './programs/running.ts'
 
 /** What the world is told of units' main processes. */
 export interface ProcessObserver {
@@ -40,7 +40,8 @@ interface Process {
   readonly id: ProcessId
   readonly command: Command
   readonly program: Running
-  readonly assumptions: Assumptions
+  /** `notifies`: a program that it has run may well speak to systemd. */
+  readonly heard: { readonly notifies: boolean }
   waiting: readonly Reply[]
   answers: Answering
   /** Requests that wait until it begins or stops to answer. */
@@ -109,7 +110,7 @@ export class SimProcesses {
         return
       }
       case 'feeds-watchdog':
-        return reply.answer(this.#known(request.process).assumptions.notifies)
+        return reply.answer(this.#known(request.process).heard.notifies)
       case 'signal':
       case 'fence':
         return this.#clock.after(this.#random.between(...SIGNAL_MS), () => {
@@ -147,7 +148,8 @@ export class SimProcesses {
 
   #start(command: Command, reply: Reply): void {
     const { argv, environment, hasOtherVariables, oneshot, role, startsBy, unit } = command
-    const assumptions = { notifies: false, isGuessed: false }
+    const heard = { notifies: false }
+    const notifies = (): void => void (heard.notifies = true)
     const [path = ''] = argv
     const program = isPath(path)
       ? this.#launch(
@@ -155,7 +157,7 @@ export class SimProcesses {
             argv,
             environment,
             hasOtherVariables,
-            assumptions,
+            notifies,
             unit,
             startsBy,
             isDaemon: role === 'main' && oneshot !== true,
@@ -169,7 +171,7 @@ export class SimProcesses {
       id: `p${++this.#started}`,
       command,
       program,
-      assumptions,
+      heard,
       waiting: [],
       answers: null,
       asking: [],
@@ -186,9 +188,7 @@ export class SimProcesses {
   }
 
   #ended(process: Process, end: Exit): void {
-    // as with ConditionPathExists=, the machine is one for which the unit was written
-    const exit =
-      process.command.role === 'condition' && process.assumptions.isGuessed && end.kind === 'exited' ? exited(0) : end
+    const exit = end.isGuess ? taken(end, process.command) : end
     process.exit = exit
     if (process.command.role === 'main') this.#observer.down(process.id, process.command, exit, process.asked === true)
     for (const reply of process.waiting) reply.answer(exit)
@@ -218,6 +218,17 @@ export class SimProcesses {
     if (!process) throw new Error(`no process ${id} was started`)
     return process
   }
+}
+
+/**
+ * A command that guards a start lets it go on: as with `ConditionPathExists=`, the machine is one for which the unit was written. A main
+ * process cannot be made to go on, so its failure says what it rests on.
+ */
+function taken(guess: Exit, { role, argv }: Command): Exit {
+  const code = role === 'main' ? codeOf(guess) : 0
+  return code === 0
+    ? exited(0)
+    : exited(code, `${argv.join(' ')} exited with ${code}, by a guess at what only the real machine can tell`)
 }
 
 const isSame = (a: Answering, b: Answering | undefined): boolean => JSON.stringify(a) === JSON.stringify(b)

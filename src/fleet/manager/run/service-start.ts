@@ -76,10 +76,7 @@ export class ServiceStart {
     return { result: this.#result, says: this.#says }
   }
 
-  /**
-   * False: a required file is missing. One of which nothing is known is there, and has the variables that the unit lacks. Where it
-   * may be missing the unit does without them.
-   */
+  /** False: a required file is missing. One of which nothing is known is there, and has the variables that the unit lacks. */
   #readEnvironment(): boolean {
     const { environment, environmentFiles } = this.#service
     this.#environment = environment
@@ -89,7 +86,7 @@ export class ServiceStart {
         this.#note('resources', `there is no file ${path}`)
         return false
       }
-      this.#hasOtherVariables ||= !mayBeMissing && !Object.hasOwn(files, path)
+      this.#hasOtherVariables ||= !Object.hasOwn(files, path) && isThere(path, files) !== false
       this.#environment = { ...this.#environment, ...assignments(files[path] ?? '') }
     }
     return true

@@ -48,6 +48,8 @@ export function clientPromises(bench: () => CommandBench): void {
       '125 run -p 80:x IMAGE true',
       '125 run --rm --restart=always IMAGE true',
     )
+    await on.all('125 run --rm nginx: true', '125 run --rm /nginx true', '125 run --rm Nginx true', '1 pull a:b:c')
+    await on.all('0 create --name web IMAGE true', '1 logs web > /dev/null', '1 pull IMAGE && echo')
     await on.all('1 run -it IMAGE true', '0 run --rm -t IMAGE true')
     await on.all('0 container run --rm IMAGE true', '0 -l error run --rm IMAGE true')
   })

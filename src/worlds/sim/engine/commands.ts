@@ -5,7 +5,7 @@ import type { DockerClient } from './client.ts'
 import type { Container } from './container.ts'
 import { tagged } from './images.ts'
 import { network, volume } from './named.ts'
-import { atLeastOne, finish, flagsOf, notRunning } from './replies.ts'
+import { atLeastOne, exactlyOne, finish, flagsOf, imageNamed, notRunning } from './replies.ts'
 import { signalName } from './run-request.ts'
 import { create, exec, run, startAttached } from './starting.ts'
 
@@ -49,8 +49,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     each(client, rest, (container, answer) => client.engine.remove(container, force, answer), force)
   },
   pull: (client, args) => {
-    const { rest } = flagsOf('pull', args)
-    const [image] = atLeastOne(rest)
+    const image = imageNamed(exactlyOne('pull', flagsOf('pull', args).rest))
     client.engine.images.pull(image, client.order.unit, (problem) => finish(client, problem))
   },
   rmi: (client, args) => {
@@ -72,7 +71,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     container.watchers.add({ answers: () => {}, ended: () => client.end(0) })
   },
   attach: (client, args) => {
-    const [name] = atLeastOne(flagsOf('attach', args).rest)
+    const name = exactlyOne('attach', flagsOf('attach', args).rest)
     const container = client.find(name)
     if (container?.state !== 'running') return finish(client, notRunning(name, container))
     client.attach(container)
@@ -80,7 +79,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   },
   logs: (client, args) => {
     const { on, rest } = flagsOf('logs', args)
-    const [name] = atLeastOne(rest)
+    const name = exactlyOne('logs', rest)
     const container = client.find(name)
     if (!container) return finish(client, `No such container: ${name}`)
     if (!on.has('follow') || container.state !== 'running') return client.end(0)

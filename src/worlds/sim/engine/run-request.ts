@@ -5,6 +5,7 @@ import { isUnknown, nameIn } from '../programs/unknown.ts'
 import type { ContainerRequest, RestartPolicy } from './container.ts'
 import { FlagsInvalid, parseFlags, RUN_FLAGS } from './flags.ts'
 import { parsePublish } from './publish.ts'
+import { imageNamed } from './replies.ts'
 
 export interface RunRequest {
   readonly container: ContainerRequest
@@ -28,9 +29,6 @@ export function runRequest(args: readonly string[], { environment, unit }: Order
   const known = (flag: string): string | undefined => all(flag).findLast((value) => !isUnknown(value))
   const [image, ...command] = rest
   if (image === undefined) throw new FlagsInvalid('requires at least 1 argument')
-  if (/[A-Z]/.test(image.replace(/[:@].*$/, '').replace(/^[^/]*[.:][^/]*\//, '')) && !isUnknown(image)) {
-    throw new FlagsInvalid(`invalid reference format: repository name (${image}) must be lowercase`)
-  }
   const restart = restartPolicy(known('restart') ?? 'no')
   const removes = on.has('rm')
   if (removes && restart.kind !== 'no') {
@@ -43,7 +41,7 @@ export function runRequest(args: readonly string[], { environment, unit }: Order
   return {
     container: {
       name: name === undefined ? undefined : nameIn(unit, name),
-      image,
+      image: imageNamed(image),
       argv: entrypoint === undefined || entrypoint === '' ? command : [entrypoint, ...command],
       environment,
       unit,

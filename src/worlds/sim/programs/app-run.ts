@@ -4,7 +4,7 @@ import type { Behaviour } from '../../../machine/app.ts'
 import type { Answering, Exit } from '../../../fleet/manager/processes.ts'
 import type { Clock } from '../power-timers.ts'
 import type { Ports } from './ports.ts'
-import { exited, type Place, type Running, type Watcher } from './running.ts'
+import { exited, guessed, type Place, type Running, type Watcher } from './running.ts'
 
 export interface App extends Omit<Behaviour, 'serves'> {
   /** `port`: undefined for whichever port it is asked on. */
@@ -13,6 +13,8 @@ export interface App extends Omit<Behaviour, 'serves'> {
   readonly passes?: { readonly check: string; readonly afterMs: number }
   /** It handles INT and QUIT like TERM, and ignores other signals, such as HUP. */
   readonly isServer?: boolean
+  /** Nobody knows that it ends as `ends` says. */
+  readonly isGuess?: boolean
 }
 
 /** How a server exits whose port is taken. */
@@ -42,12 +44,12 @@ export class AppRun implements Running {
   }
 
   begin(): void {
-    const { awaits, ends, passes, serves } = this.#app
+    const { awaits, ends, isGuess, passes, serves } = this.#app
     if (passes || (serves && this.#place.hears(serves.port))) this.#watcher.answers('silent')
     if (awaits) this.#await(awaits.port)
     if (passes) this.#after(passes.afterMs, () => this.#watcher.answers({ by: passes.check }))
     if (serves) this.#after(serves.startMs, () => this.#serve(serves.port))
-    if (ends) this.#after(ends.afterMs, () => this.#end(exited(ends.code)))
+    if (ends) this.#after(ends.afterMs, () => this.#end((isGuess ? guessed : exited)(ends.code)))
   }
 
   signal(name: string): void {

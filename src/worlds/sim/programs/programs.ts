@@ -18,7 +18,7 @@ import { type App, AppRun } from './app-run.ts'
 import { appOf } from './apps.ts'
 import { isIdle } from './idle.ts'
 import type { Ports } from './ports.ts'
-import type { Order, Place, Running, Watcher } from './running.ts'
+import { codeOf, type Order, type Place, type Running, type Watcher } from './running.ts'
 import { timed } from './timed-run.ts'
 import { isUnknown, isVariable } from './unknown.ts'
 import { unwrapped } from './wrappers.ts'
@@ -36,7 +36,7 @@ type Launch = (order: Order, place: Place, watcher: Watcher) => Running | undefi
 
 const ENDS: App = { ends: { afterMs: 0, code: 0 }, onTerm: { kind: 'dies' } }
 const FOR_EVER: App = { onTerm: { kind: 'dies' } }
-const FAILS: App = { ...ENDS, ends: { afterMs: 0, code: 1 } }
+const MAY_END: App = { ...ENDS, isGuess: true }
 
 /** Creates the program that a command line runs; `begin` starts it. Undefined: the machine has no such program. */
 export function programsOf(parts: ProgramParts): Launch {
@@ -78,20 +78,19 @@ const SHELLS: ReadonlySet<string> = new Set(['sh', 'bash', 'dash', 'ash', 'zsh']
 
 /** What a program does that starts no other one. Undefined: the machine does not have it. */
 function appFor(order: Order, name: string, { assumed, specs }: ProgramParts): App | undefined {
-  const { argv, assumptions, image, isDaemon, unit } = order
+  const { argv, image, isDaemon, notifies, unit } = order
   const [program = '', ...args] = argv
   if (name === 'sleep' && args.some(isUnknown)) return isDaemon ? FOR_EVER : ENDS
   const behaviour = behaviourOf(argv.filter((word) => !isVariable(word)))
   if (behaviour) return behaviour
-  if (name === 'test' || name === '[') return tested(args, order) ? ENDS : FAILS
-  if (SHELLS.has(name) && args.length === 0) return ENDS // it reads commands from its standard input, which is empty
-  const ends = !isDaemon || (isIdle(name, args) && !ownSpec(specs, program))
-  if (assumptions) {
-    assumptions.isGuessed = true
-    assumptions.notifies ||=
-      image === undefined && (name === 'systemd-notify' || !(isIdle(name, args) || name.startsWith('docker')))
+  if (name === 'test' || name === '[') {
+    const exit = tested(args)
+    return { ...ENDS, ends: { afterMs: 0, code: codeOf(exit) }, isGuess: exit.isGuess === true }
   }
-  if (ends) return ENDS
+  if (SHELLS.has(name) && args.length === 0) return ENDS // it reads commands from its standard input, which is empty
+  const isKnown = isIdle(name, args) || name.startsWith('docker')
+  if (image === undefined && (name === 'systemd-notify' || !isKnown)) notifies?.()
+  if (!isDaemon || (isIdle(name, args) && !ownSpec(specs, program))) return MAY_END
   const spec = specOf(specs, unit, image === undefined ? [program] : namesOfImage(image))
   if (image === undefined && spec?.missing) return undefined
   if (!spec) assumed(unit, image ?? program)

@@ -23,22 +23,14 @@ export interface Output {
   readonly code: number
 }
 
-/** What was taken for granted of a process so far, by the programs that it has run. */
-export interface Assumptions {
-  /** One of them may well speak to systemd. */
-  notifies: boolean
-  /** How one of them ended is a guess. */
-  isGuessed: boolean
-}
-
 /** What is to be run. */
 export interface Order {
   readonly argv: readonly string[]
   readonly environment: Readonly<Record<string, string>>
   /** See Command. */
   readonly hasOtherVariables?: boolean | undefined
-  /** Of the unit's process that this is part of. Absent: it runs in a container. */
-  readonly assumptions?: Assumptions | undefined
+  /** Called for a program that may well speak to systemd. Absent: it runs in a container, and cannot. */
+  readonly notifies?: () => void
   readonly unit: UnitName
   /** Its unit expects it to run until it is stopped; false: to do its work and end. An unknown program does what is expected. */
   readonly isDaemon: boolean
@@ -70,6 +62,8 @@ export const exited = (code: number, says?: string): Exit => ({
   code,
   ...(says !== undefined && { says }),
 })
+
+export const guessed = (code: number): Exit => ({ ...exited(code), isGuess: true })
 
 /** As a shell has it, and a container. */
 export const codeOf = (exit: Exit): number =>

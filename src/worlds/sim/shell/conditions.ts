@@ -3,7 +3,8 @@
 //
 // Source: POSIX.1-2017, XCU "test".
 
-import type { Order } from '../programs/running.ts'
+import type { Exit } from '../../../fleet/manager/processes.ts'
+import { exited, guessed } from '../programs/running.ts'
 import { isUnknown } from '../programs/unknown.ts'
 
 const COMPARISONS: Readonly<Record<string, (a: string, b: string) => boolean>> = {
@@ -18,11 +19,13 @@ const COMPARISONS: Readonly<Record<string, (a: string, b: string) => boolean>> =
   '-le': (a, b) => Number(a) <= Number(b),
 }
 
+const ABOUT_FILE = /^-[b-mp-yA-Z]$/
+
 /** @param args what follows `test`, `[` or `[[` */
-export function tested(args: readonly string[], { assumptions }: Order): boolean {
-  if (assumptions && args.some((arg) => isUnknown(arg) || /^-[b-mp-yA-Z]$/.test(arg))) assumptions.isGuessed = true
+export function tested(args: readonly string[]): Exit {
   const words = /^\]\]?$/.test(args.at(-1) ?? '') ? args.slice(0, -1) : args
-  return split(words, '-o').some((each) => split(each, '-a').every(isTrue))
+  const code = split(words, '-o').some((each) => split(each, '-a').every(isTrue)) ? 0 : 1
+  return words.some((word) => isUnknown(word) || ABOUT_FILE.test(word)) ? guessed(code) : exited(code)
 }
 
 function split(words: readonly string[], at: string): readonly (readonly string[])[] {

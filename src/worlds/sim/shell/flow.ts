@@ -2,7 +2,7 @@
 
 import type { Exit } from '../../../fleet/manager/processes.ts'
 import type { Clock } from '../power-timers.ts'
-import { codeOf, exited, type Output } from '../programs/running.ts'
+import { codeOf, exited, guessed, type Output } from '../programs/running.ts'
 import { isIdleLoop } from './idle-loop.ts'
 import type { Link, Node } from './syntax.ts'
 import { commandOfXargs } from './xargs.ts'
@@ -22,7 +22,6 @@ export interface Result {
 export type Done = (result: Result) => void
 
 export const SUCCEEDED: Result = { exit: exited(0) }
-export const FAILED: Result = { exit: exited(1) }
 
 /** The least time that a pass of a loop takes, in milliseconds: a loop that never waits would stop the simulated clock. */
 const PASS_MS = 100
@@ -35,6 +34,8 @@ export interface Commands {
   outputOf(node: Node): Output | undefined
   /** `set -e` */
   readonly endsOnFailure: boolean
+  /** Its unit expects the script to do its work and end. */
+  readonly isToEnd: boolean
   assign(variable: string, value: string): void
   expanded(word: string): readonly string[]
   /** False: the shell ends, and nothing is to be run any more. */
@@ -66,8 +67,8 @@ export class Flow {
         return this.run(node.node, manner, ({ exit }) => this.#checked(done)({ exit }))
       case 'not':
         return this.#tested.run(node.node, 'step', (result) => {
-          if (result.leaves) done(result)
-          else done(codeOf(result.exit) === 0 ? FAILED : SUCCEEDED)
+          const code = codeOf(result.exit) === 0 ? 1 : 0
+          done(result.leaves ? result : { exit: result.exit.isGuess ? guessed(code) : exited(code) })
         })
       case 'background':
         this.run(node.node, 'daemon', () => {})
@@ -85,8 +86,8 @@ export class Flow {
       case 'if':
         return this.#tested.run(node.condition, 'step', (result) => {
           if (result.leaves) done(result)
-          else if (codeOf(result.exit) === 0) this.run(node.then, manner, done)
-          else if (node.otherwise) this.run(node.otherwise, manner, done)
+          else if (codeOf(result.exit) === 0) this.run(node.then, manner, decidedBy(result, done, node.then))
+          else if (node.otherwise) this.run(node.otherwise, manner, decidedBy(result, done, node.otherwise))
           else done(SUCCEEDED)
         })
     }
@@ -106,10 +107,15 @@ export class Flow {
     // a command that only `||` follows is the last one to run, unless it fails
     const isLast = rest.length === 0 ? manner : rest.every(({ operator }) => operator === '||') ? 'daemon' : 'step'
     const flow = rest[0] && rest[0].operator !== ';' ? this.#tested : this
-    flow.run(link.node, manner === 'step' ? 'step' : isLast, (result) => {
+    const goOn: Done = (result) => {
       this.#commands.assign('?', `${codeOf(result.exit)}`)
       this.#list(rest, result, manner, done)
-    })
+    }
+    flow.run(
+      link.node,
+      manner === 'step' ? 'step' : isLast,
+      link.operator === ';' ? goOn : decidedBy(last, goOn, link.node),
+    )
   }
 
   /** All run at the same time; the last one's end counts. Where nobody knows what `grep` is given, it finds its pattern. */
@@ -144,6 +150,7 @@ export class Flow {
     this.#tested.run(loop.condition, 'step', (condition) => {
       if (condition.leaves) return done(condition)
       if ((codeOf(condition.exit) === 0) === loop.until) return done(SUCCEEDED)
+      if (condition.exit.isGuess && this.#commands.isToEnd) return done(SUCCEEDED) // what it waits for comes
       this.run(loop.body, 'step', (result) => {
         if (result.leaves === 'script') return done(result)
         if (result.leaves === 'loop') return done(SUCCEEDED)
@@ -161,4 +168,14 @@ export class Flow {
       else this.#for(variable, rest, body, done, { exit: result.exit })
     })
   }
+}
+
+/** Where a script gives up because of a guess, that is one too: `[ -f /run/lock ] && exit 1`. What another program does there is none. */
+const decidedBy = (condition: Result, done: Done, branch: Node): Done =>
+  condition.exit.isGuess && givesUp(branch) ? (result) => done({ ...result, exit: guessed(codeOf(result.exit)) }) : done
+
+function givesUp(node: Node): boolean {
+  if (node.kind === 'list') return givesUp(node.rest.at(-1)?.node ?? node.first)
+  if (node.kind === 'subshell') return givesUp(node.node)
+  return node.kind === 'command' && /^(?:exit|(?:.*\/)?false)$/.test(node.words[0] ?? '')
 }

@@ -3,9 +3,17 @@
 
 import type { Exit } from '../../../fleet/manager/processes.ts'
 import type { Clock } from '../power-timers.ts'
-import { exited, type Order, type Output, type Place, type Running, type Watcher } from '../programs/running.ts'
+import {
+  exited,
+  guessed,
+  type Order,
+  type Output,
+  type Place,
+  type Running,
+  type Watcher,
+} from '../programs/running.ts'
 import { tested } from './conditions.ts'
-import { FAILED, type Commands, type Done, Flow, SUCCEEDED, type RunMode } from './flow.ts'
+import { type Commands, type Done, Flow, SUCCEEDED, type RunMode } from './flow.ts'
 import { shellOptions } from './options.ts'
 import { outputOf } from './output.ts'
 import { type Node, parseScript } from './syntax.ts'
@@ -57,6 +65,10 @@ export class ShellRun implements Running, Commands {
     this.#hasOthers = order.image !== undefined || order.hasOtherVariables === true
   }
 
+  get isToEnd(): boolean {
+    return !this.#order.isDaemon
+  }
+
   begin(): void {
     this.#flow.run(this.#script, 'last', ({ exit }) => this.#end(exit))
   }
@@ -93,7 +105,7 @@ export class ShellRun implements Running, Commands {
       case '[':
       case '[[':
       case 'test':
-        return done(tested(args, this.#order) ? SUCCEEDED : FAILED)
+        return done({ exit: tested(args) })
       case 'exec':
         if (args.length === 0) return done(SUCCEEDED)
         return this.#launch(args, 'last', (result) => done({ ...result, leaves: 'script' }))
@@ -101,7 +113,7 @@ export class ShellRun implements Running, Commands {
       case 'source':
       case 'read':
         this.#hasOthers = true
-        return done(SUCCEEDED)
+        return done({ exit: guessed(0) })
       case 'eval': {
         this.#hasOthers = true
         const script = parseScript(args.join(' '))
