@@ -119,7 +119,7 @@ export class ServiceStart {
 
   /** Waits until the main process says that it has started, if it has to. */
   *#hasStarted(main: UnitProcess): Program<boolean> {
-    const { startTimeoutMs, type, remainsAfterExit } = this.#service
+    const { startTimeoutMs, type } = this.#service
     const by = STARTS_BY[type]
     if (by === undefined) return true
     const says = (): boolean => main.answers !== null && main.answers !== 'silent' && main.answers.by === by
@@ -130,8 +130,7 @@ export class ServiceStart {
     }
     if (this.#unit.stopAsked || !main.exit) return !this.#unit.stopAsked
     if (type !== 'notify') return isSuccess(main.exit)
-    if (isSuccess(main.exit) && !remainsAfterExit)
-      this.#note('protocol', 'it ended and had not said that it has started')
+    if (isSuccess(main.exit)) this.#note('protocol', 'it ended and had not said that it has started')
     return false
   }
 

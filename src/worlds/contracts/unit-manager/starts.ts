@@ -89,6 +89,13 @@ export function startPromises(machine: () => UnitMachine): void {
     expect([await on.results(command), await on.results(silent)]).toEqual([['timeout'], ['timeout']])
   })
 
+  promise('so has one that ends before it has said that it has started, though it may remain', machine, async (on) => {
+    const a = on.name('a.service')
+    await on.launch(a, service('Type=notify', 'RemainAfterExit=yes', `ExecStart=${BRIEFLY}`))
+    await on.reaches(a, 'failed/failed')
+    expect(await on.results(a)).toEqual(['protocol'])
+  })
+
   promise('a start can be called off, which the command that runs calls a failure', machine, async (on) => {
     const a = on.name('a.service')
     await on.launch(a, service('TimeoutStartSec=0', 'ExecStartPre=/bin/sleep infinity', SLEEPS))
