@@ -167,8 +167,20 @@ export class Jobs {
 
   *#begin(job: Job): Program<void> {
     job.began = true
-    if (job.kind === 'start') job.isRefused = !(yield* job.unit.start())
+    if (job.kind === 'start') job.isRefused = !(yield* this.#startBound(job.unit))
     else if (job.kind !== 'verify') yield* job.unit.run.stop()
+  }
+
+  /** One that it is bound to and comes after has to be active: that its start was no failure will not do. Source: unit_verify_deps. */
+  *#startBound(unit: LoadedUnit): Program<boolean> {
+    const isBoundTo = (other: UnitName): boolean => this.#links.of('endsWith', other).includes(unit.name)
+    const down = this.#links
+      .of('after', unit.name)
+      .find((other) => isBoundTo(other) && seen(this.#unit(other)) === 'ended')
+    if (down === undefined || seen(unit) === 'up') return yield* unit.start()
+    yield* unit.failed('dependency', `${down}, which it is bound to, is not active`)
+    yield* this.#startAll('onFailure', unit.name)
+    return false
   }
 
   #done(name: UnitName): void {

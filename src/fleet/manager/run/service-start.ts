@@ -129,8 +129,9 @@ export class ServiceStart {
       return false
     }
     if (this.#unit.stopAsked || !main.exit) return !this.#unit.stopAsked
-    if (type !== 'notify') return isSuccess(main.exit)
-    if (isSuccess(main.exit)) this.#note('protocol', 'it ended and had not said that it has started')
+    const isWell = isSuccess(main.exit) || this.#service.commands.main[0]?.ignoresFailure === true
+    if (type !== 'notify') return isWell
+    if (isWell) this.#note('protocol', 'it ended and had not said that it has started')
     return false
   }
 

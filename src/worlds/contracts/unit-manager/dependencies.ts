@@ -126,6 +126,20 @@ export function dependencyPromises(machine: () => UnitMachine): void {
     },
   )
 
+  promise(
+    'a unit that is passed over will do for one that requires it, not for one bound to it',
+    machine,
+    async (on) => {
+      const [a, requires, bound] = [on.name('a.service'), on.name('requires.service'), on.name('bound.service')]
+      await on.put({ [a]: service('ExecCondition=/bin/false', SLEEPS) })
+      await on.launch(bound, unit([`BindsTo=${a}`, `After=${a}`], SLEEPS))
+      await on.until('it is to be tried', () => on.unit(bound)?.started === true)
+      await on.launch(requires, unit([`Requires=${a}`, `After=${a}`], SLEEPS))
+      await on.reaches(requires, RUNS)
+      expect([on.shown(bound), await on.results(bound)]).toEqual([DEAD, ['dependency']])
+    },
+  )
+
   promise('a requisite has to run already, and is not started', machine, async (on) => {
     const [a, b] = [on.name('a.service'), on.name('b.service')]
     await on.put({ [a]: service(SLEEPS), [b]: unit([`Requisite=${a}`, `After=${a}`], SLEEPS) })

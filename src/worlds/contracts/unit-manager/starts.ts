@@ -89,12 +89,17 @@ export function startPromises(machine: () => UnitMachine): void {
     expect([await on.results(command), await on.results(silent)]).toEqual([['timeout'], ['timeout']])
   })
 
-  promise('so has one that ends before it has said that it has started, though it may remain', machine, async (on) => {
-    const a = on.name('a.service')
-    await on.launch(a, service('Type=notify', 'RemainAfterExit=yes', `ExecStart=${BRIEFLY}`))
-    await on.reaches(a, 'failed/failed')
-    expect(await on.results(a)).toEqual(['protocol'])
-  })
+  promise(
+    'so has one that ends before it has said that it has started, though it may remain or fail',
+    machine,
+    async (on) => {
+      const [a, b] = [on.name('a.service'), on.name('b.service')]
+      await on.launch(a, service('Type=notify', 'RemainAfterExit=yes', `ExecStart=${BRIEFLY}`))
+      await on.launch(b, service('Type=notify', 'ExecStart=-/bin/false'))
+      for (const name of [a, b]) await on.reaches(name, 'failed/failed')
+      expect([await on.results(a), await on.results(b)]).toEqual([['protocol'], ['protocol']])
+    },
+  )
 
   promise('a start can be called off, which the command that runs calls a failure', machine, async (on) => {
     const a = on.name('a.service')
