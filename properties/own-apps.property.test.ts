@@ -28,6 +28,10 @@ test.each([
   ['such a one with a command after its start', '/usr/bin/docker run --rm worker\nExecStartPost=/usr/bin/sleep 40'],
   ['a compose file', '/usr/bin/docker compose -f /opt/shop.yaml up\nExecStartPre=/usr/bin/docker compose pull'],
   ['such a one at an engine that is named', '/usr/bin/docker -H unix:///run/docker.sock compose up'],
+  [
+    'a container that a script waits for until it is healthy',
+    '/usr/bin/docker run --rm --name web web\nExecStartPost=/bin/sh -c "until docker ps | grep web | grep -q healthy; do sleep 1; done"',
+  ],
   ['one that follows the engine', '/bin/sh -c "docker events"'],
 ])('%s has run', (_, command) => {
   expect(verdictOf('steady-state', [start('worker.service', command)])?.kind).toBe('holds')

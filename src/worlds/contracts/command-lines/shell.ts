@@ -32,6 +32,7 @@ const SCRIPTS: readonly (readonly [script: string, code: number])[] = [
   ['n=0; until false; do n=$((n+1)); [ $n -ge 3 ] && exit $n; done', 3],
   ['n=0; until false; do n=$(expr $n + 1); [ $n -eq 3 ] && exit $n; done', 3],
   ['for i in $(seq 5); do :; done; exit $i', 5],
+  ['for i in $(seq 1 1000); do if [ a = b ] || [ a = a ]; then A=$i; fi; done; [ $A = 1000 ]', 0],
   ["timeout 0.2 sh -c 'until false; do sleep 0.1; done'", 124],
   ['timeout 60 false', 1],
   // with -e a failure ends it, unless the script looks at it
@@ -45,6 +46,7 @@ const SCRIPTS: readonly (readonly [script: string, code: number])[] = [
 /** In this order, with `web` running and `old` ended. */
 const QUESTIONS: readonly (readonly [script: string, code: number])[] = [
   ['docker ps -q -f name=web | grep -q .', 0],
+  ['docker ps | grep web | grep -q 0.0.0.0:8081', 0],
   ['docker ps -q -f name=old | grep -q .', 1],
   ["docker ps -aq --filter 'name=^/we$' | grep -q .", 1],
   ['docker ps -q --filter label=role=app | grep -q .', 0],
@@ -72,7 +74,7 @@ export function shellPromises(bench: () => CommandBench): void {
   })
 
   promise('a script finds out what its engine has', bench, async (on) => {
-    await on.all('0 run -d --name web -l role=app IMAGE sleep 100', '1 run --name old IMAGE false')
+    await on.all('0 run -d --name web -l role=app -p 8081:80 IMAGE sleep 100', '1 run --name old IMAGE false')
     for (const [script, code] of QUESTIONS) expect([script, await on.script(script)]).toEqual([script, code])
   })
 

@@ -30,7 +30,7 @@ function queried(engine: Engine, name: string, flags: ParsedFlags): Output | und
     case 'ps': {
       const all = flags.on.has('all') || flags.values.get('filter')?.some((each) => each.startsWith('status='))
       const shown = engine.containers.filter(({ state }) => all === true || state === 'running')
-      return listed(shown.map(rowOf), '{{.ID}} {{.Image}} {{.Status}} {{.Names}}', flags)
+      return listed(shown.map(rowOf), '{{.ID}} {{.Image}} {{.Status}} {{.Ports}} {{.Names}}', flags)
     }
     case 'images': {
       const rows = engine.images.all.map(imageRow)
@@ -56,11 +56,16 @@ function queried(engine: Engine, name: string, flags: ParsedFlags): Output | und
   }
 }
 
-function rowOf({ id, name, made, state, exitCode }: Container): Row {
-  const words = { created: 'Created', running: 'Up', exited: `Exited (${exitCode})` }
+function rowOf({ id, name, made, state, exitCode, answering }: Container): Row {
+  // its image may have a check, for which a script waits
+  const running = answering === 'silent' ? 'Up (health: starting)' : 'Up (healthy)'
+  const ports = made.publishes.map(
+    ({ address, port, inside, protocol }) => `${address}:${port ?? ''}->${inside}/${protocol}`,
+  )
+  const words = { created: 'Created', running, exited: `Exited (${exitCode})` }
   return {
     ...{ ID: id, Id: id, Names: name, Name: `/${name}`, Image: made.image, Labels: made.labels.join(',') },
-    ...{ State: state, Status: words[state], 'State.Status': state },
+    ...{ State: state, Status: words[state], Ports: ports.join(', '), 'State.Status': state },
     ...{ 'State.Running': `${state === 'running'}`, 'State.ExitCode': `${exitCode}` },
   }
 }

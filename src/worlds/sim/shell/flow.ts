@@ -25,6 +25,8 @@ export const SUCCEEDED: Result = { exit: exited(0) }
 
 /** The least time that a pass of a loop takes, in milliseconds: a loop that never waits would stop the simulated clock. */
 const PASS_MS = 100
+/** The same of a loop that comes to its end by itself. */
+const FOR_PASS_MS = 1
 
 /** What a script needs of its shell. */
 export interface Commands {
@@ -165,7 +167,7 @@ export class Flow {
     this.run(body, 'step', (result) => {
       if (result.leaves === 'script') done(result)
       else if (result.leaves === 'loop') done(SUCCEEDED)
-      else this.#for(variable, rest, body, done, { exit: result.exit })
+      else this.#clock.after(FOR_PASS_MS, () => this.#for(variable, rest, body, done, { exit: result.exit }))
     })
   }
 }

@@ -38,7 +38,7 @@ export function outputOf(node: Node, around: Surroundings, input?: readonly stri
   }
 }
 
-/** A loop over more is no wait for something any more, and would stop the simulated clock. */
+/** A loop over more is no wait for something any more, and only costs time. */
 const MOST_NUMBERS = 1_000
 
 const printed = (...lines: readonly string[]): Output => ({ lines, code: 0 })
