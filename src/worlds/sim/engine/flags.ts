@@ -130,6 +130,8 @@ export const SHORT: Readonly<Record<string, Readonly<Record<string, string>>>> =
   kill: { s: 'signal' },
   rm: { f: 'force', l: 'link', v: 'volumes' },
   rmi: { f: 'force' },
+  inspect: { f: 'format' },
+  'container-inspect': { f: 'format' },
   logs: { f: 'follow', n: 'tail', t: 'timestamps' },
   pull: { a: 'all-tags', q: 'quiet' },
   exec: { d: 'detach', e: 'env', i: 'interactive', t: 'tty', u: 'user', w: 'workdir' },

@@ -1,7 +1,6 @@
 // What the commands of `docker` print that only look at the engine: scripts ask so whether a container, an image or a network is there.
 
 import type { Output } from '../programs/running.ts'
-import { isUnknown } from '../programs/unknown.ts'
 import { commandOf } from './client.ts'
 import type { Container } from './container.ts'
 import type { Engine } from './engine.ts'
@@ -12,9 +11,8 @@ import { flagsOf } from './replies.ts'
 /** One thing that is listed, by the fields that `--format` and `--filter` have for it. */
 type Row = Readonly<Record<string, string>>
 
-/** Undefined: it is no such command, or asks for something that the model does not keep. */
+/** @param argv all its words are known @returns undefined: it is no such command, or asks for something that the model does not keep */
 export function printedBy(engine: Engine, argv: readonly string[]): Output | undefined {
-  if (argv.some(isUnknown)) return undefined
   const [name, ...args] = commandOf(argv)
   try {
     return queried(engine, name, flagsOf(name, args))

@@ -14,7 +14,6 @@ export const flagsOf = (command: string, args: readonly string[]): ParsedFlags =
       ...SHORT[''],
       ...SHORT[command],
       ...(args[0] === 'rm' && SHORT['rm']),
-      ...(command.endsWith('inspect') && { f: 'format' }),
     },
     stopsAtArgument: command === 'exec',
   })

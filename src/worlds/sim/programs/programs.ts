@@ -88,9 +88,10 @@ function appFor(order: Order, name: string, { assumed, specs }: ProgramParts): A
     return { ...ENDS, ends: { afterMs: 0, code: codeOf(exit) }, isGuess: exit.isGuess === true }
   }
   if (SHELLS.has(name) && args.length === 0) return ENDS // it reads commands from its standard input, which is empty
-  const isKnown = isIdle(name, args) || name.startsWith('docker')
+  const idles = isIdle(name, args)
+  const isKnown = idles || name.startsWith('docker')
   if (image === undefined && (name === 'systemd-notify' || !isKnown)) notifies?.()
-  if (!isDaemon || (isIdle(name, args) && !ownSpec(specs, program))) return MAY_END
+  if (!isDaemon || (idles && !ownSpec(specs, program))) return MAY_END
   const spec = specOf(specs, unit, image === undefined ? [program] : namesOfImage(image))
   if (image === undefined && spec?.missing) return undefined
   if (!spec) assumed(unit, image ?? program)
