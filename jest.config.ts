@@ -1,6 +1,6 @@
-// Six projects: `unit` beside the code, `properties` on the simulation, `hunts` on it too, for whole minutes, `released` on what users
-// have (the package as npm installs it, and what earlier releases wrote), `chaos` on containers, `alone` on containers too, with
-// nothing beside it.
+// Six projects: `unit` beside the code, `properties` on the simulation, `hunts` in either place for what runs hundreds of schedules
+// and never looks at the clock, `released` on what users have (the package as npm installs it, and what earlier releases wrote),
+// `chaos` on containers, `alone` on containers too, with nothing beside it.
 // No test is ever tried twice: a flake is a finding. scripts/test.ts decides which projects run.
 import type { Config } from 'jest'
 
@@ -26,6 +26,8 @@ const common = {
   modulePathIgnorePatterns: ['<rootDir>/dist/', '<rootDir>/reports/'],
 } satisfies Config
 
+const notHunts = { testPathIgnorePatterns: ['\\.hunt\\.test\\.ts$'] } satisfies Config
+
 const config: Config = {
   // jest would leave one core idle, which is half of a small machine
   maxWorkers: '100%',
@@ -35,14 +37,9 @@ const config: Config = {
   // Jest does not look at a project's own.
   testTimeout: 300_000,
   projects: [
-    { ...common, displayName: 'unit', testMatch: ['<rootDir>/src/**/*.test.ts'] },
-    {
-      ...common,
-      displayName: 'properties',
-      testMatch: ['<rootDir>/properties/**/*.test.ts'],
-      testPathIgnorePatterns: ['\\.hunt\\.test\\.ts$'],
-    },
-    { ...common, displayName: 'hunts', testMatch: ['<rootDir>/properties/*.hunt.test.ts'] },
+    { ...common, ...notHunts, displayName: 'unit', testMatch: ['<rootDir>/src/**/*.test.ts'] },
+    { ...common, ...notHunts, displayName: 'properties', testMatch: ['<rootDir>/properties/**/*.test.ts'] },
+    { ...common, displayName: 'hunts', testMatch: ['<rootDir>/{properties,src}/**/*.hunt.test.ts'] },
     { ...common, displayName: 'released', testMatch: ['<rootDir>/released/*.test.ts'] },
     { ...common, displayName: 'chaos', testMatch: ['<rootDir>/chaos/**/*.chaos.test.ts'] },
     { ...common, displayName: 'alone', testMatch: ['<rootDir>/chaos/**/*.alone.test.ts'] },
