@@ -4,6 +4,7 @@ import { expect, test } from '@jest/globals'
 import { runTrialNow } from '../src/harness/trial.ts'
 import { reference } from '../src/machine/reference.ts'
 import { unitLives } from '../src/reporting/unit-lives.ts'
+import { unitNotes } from '../src/reporting/unit-notes.ts'
 import { parseSchedule } from '../src/schedule/codec.ts'
 import { simWorld } from '../src/worlds/sim/sim-world.ts'
 
@@ -32,6 +33,8 @@ test.each([
     'a container that a script waits for until it is healthy',
     '/usr/bin/docker run --rm --name web web\nExecStartPost=/bin/sh -c "until docker ps | grep web | grep -q healthy; do sleep 1; done"',
   ],
+  ['one that a script waits for by its id', `/bin/sh -c 'ID=$$(docker run -d web); docker wait $$ID'`],
+  ['one that starts after a file was read', `/bin/sh -c 'while read a; do :; done </etc/a; exec docker run --rm web'`],
   ['one that follows the engine', '/bin/sh -c "docker events"'],
 ])('%s has run', (_, command) => {
   expect(verdictOf('steady-state', [start('worker.service', command)])?.kind).toBe('holds')
@@ -43,6 +46,7 @@ test.each([
   '/usr/bin/docker run --rm -p ${PORT}:${INSIDE} $IMAGE\nExecStartPre=/usr/bin/docker pull $IMAGE',
   '/usr/bin/docker $HOST_OPTS run $OPTS --name $NAME --restart ${POLICY} ${REGISTRY}/web:${TAG} $ARGS',
   '/bin/sh -c "exec docker run --rm $$OPTS $$IMAGE"\nExecStartPre=/usr/bin/sleep $DELAY',
+  `/usr/bin/docker run --name $NAME web\nExecStartPost=/bin/sh -c 'until docker ps -qf name=^$$NAME$$ | grep -q .; do sleep 1; done'`,
   '/usr/bin/env $MORE /usr/bin/app --port 80 $OPTS',
 ])('variables from a file that only the real machine has are no reason to fail: %s', (command) => {
   expect(verdictOf('steady-state', [start('web.service', command + OWN_FILE)])?.kind).toBe('holds')
@@ -83,9 +87,20 @@ test.each([
   'ExecStartPre=/bin/sh -c "while ss -ltn | grep -q :80; do sleep 1; done"',
   'ExecStartPre=/usr/bin/test ! -f /run/web.lock',
   'ExecStartPre=/usr/bin/test -n ${VOLUMES}\nEnvironmentFile=-/etc/default/web',
+  'ExecStartPre=/bin/sh -c "docker rmi $$(docker images -qf dangling=true) && docker rm $$(cat /run/web.cid)"',
+  'ExecStartPre=/bin/sh -c "docker run -d --name db db && ! docker exec db test -f /run/locked"',
+  'ExecStartPre=/bin/sh -c "case $$(uname -m) in arm*) exit 1;; esac"',
   'WatchdogSec=30',
 ])('what only the real machine can tell is taken to be as the unit needs it: %s', (line) => {
   expect(verdictOf('steady-state', [start('web.service', `/opt/bin/web\n${line}`)])?.kind).toBe('holds')
+})
+
+test('the report says which command was let pass, and nothing of those that end well anyway', () => {
+  const lines = ['/usr/bin/app', 'ExecStartPre=/usr/bin/mkdir /srv', 'ExecStartPre=/bin/sh -c "! pgrep web"']
+  const { events } = tried([start('web.service', lines.join('\n'))]).recording
+  expect(unitNotes(events).find(({ about }) => about === 'assumed')?.says).toBe(
+    'taken to pass what only its real machine can tell: /bin/sh -c ! pgrep web (web.service)',
+  )
 })
 
 test.each([
@@ -95,6 +110,8 @@ test.each([
     '/bin/sh -c "[ -f /run/web.lock ] && exit 1; exec /opt/bin/web"',
     /by a guess at what only the real machine can tell$/,
   ],
+  [`/bin/sh -c 'docker run --rm web false & wait $$!'`, /exited with 1$/],
+  [`/bin/sh -c 'again() { again; }; again'`, /functions call each other without end$/],
   ['/usr/bin/docker run --rm web:${TAG}', /invalid reference format: "web:"$/],
 ])('a failure that is certain stays one, and another says that it is not: %s', (command, why) => {
   expect(verdictOf('steady-state', [start('web.service', command)])).toMatchObject({ why: expect.stringMatching(why) })

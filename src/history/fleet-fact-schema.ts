@@ -65,5 +65,11 @@ export const FLEET_FACTS = [
   }),
   z.looseObject({ kind: z.literal('unit.silent'), machine: id, unit: id, process: z.string(), why: z.string() }),
   z.looseObject({ kind: z.literal('unit.failed'), machine: id, unit: id, result: z.string(), says: z.string() }),
-  z.looseObject({ kind: z.literal('unit.assumed'), machine: id, unit: id, program: z.string() }),
+  z.looseObject({
+    kind: z.literal('unit.assumed'),
+    machine: id,
+    unit: id,
+    program: z.string(),
+    isGuard: z.literal(true).optional(),
+  }),
 ] as const

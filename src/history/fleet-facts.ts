@@ -124,4 +124,11 @@ export type ServiceFact =
       readonly says: string
     }
   /** The simulation knows nothing of this program or image: it is taken for an app that runs until it is stopped. */
-  | { readonly kind: 'unit.assumed'; readonly machine: MachineId; readonly unit: string; readonly program: string }
+  | {
+      readonly kind: 'unit.assumed'
+      readonly machine: MachineId
+      readonly unit: string
+      readonly program: string
+      /** It is a command that guards a start, and is taken to let that go on. */
+      readonly isGuard?: true | undefined
+    }

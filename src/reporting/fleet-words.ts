@@ -52,6 +52,9 @@ export function fleetWords(event: EventOf<FleetKind>): string {
     case 'unit.failed':
       return `${event.unit} failed on ${event.machine} (${event.result})${event.says === '' ? '' : `: ${event.says}`}`
     case 'unit.assumed':
-      return `${event.unit} on ${event.machine} is taken for an app that runs: ${event.program}`
+      return `${event.unit} on ${event.machine} is ${assumptionWords(event)}`
   }
 }
+
+export const assumptionWords = ({ isGuard, program }: EventOf<'unit.assumed'>): string =>
+  `${isGuard ? 'taken to pass what only its real machine can tell' : 'taken for an app that runs'}: ${program}`

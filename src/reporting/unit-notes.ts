@@ -2,6 +2,7 @@
 // assumed of them, and why some failed.
 
 import type { Event, EventOf } from '../history/event.ts'
+import { assumptionWords } from './fleet-words.ts'
 import { names } from './placement-words.ts'
 import { presencesOf } from './presence.ts'
 import { returnsOf, returnWords, servicesOf, serviceWords } from './services.ts'
@@ -35,10 +36,11 @@ function listed(all: readonly string[]): string {
 function assumptionsOf(events: readonly Event[]): readonly string[] {
   const programs = new Map<string, Set<string>>()
   for (const event of events) {
-    if (event.kind === 'unit.assumed')
-      programs.set(event.program, (programs.get(event.program) ?? new Set()).add(event.unit))
+    if (event.kind !== 'unit.assumed') continue
+    const says = assumptionWords(event)
+    programs.set(says, (programs.get(says) ?? new Set()).add(event.unit))
   }
-  return [...programs].map(([program, units]) => `taken for an app that runs: ${program} (${names([...units])})`)
+  return [...programs].map(([says, units]) => `${says} (${names([...units])})`)
 }
 
 /** The last failure of each unit. */

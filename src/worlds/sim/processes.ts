@@ -24,6 +24,8 @@ export interface ProcessObserver {
   answers?(process: ProcessId, command: Command, how: Answering): void
   /** Nothing is known of a program or an image of the unit: it is taken for an app that runs. */
   assumed?(unit: UnitName, program: string): void
+  /** A command before or after its start would have failed, by a guess: it is taken to end well. */
+  letPass?(unit: UnitName, command: string): void
 }
 
 /** What processes find around them. */
@@ -189,8 +191,10 @@ export class SimProcesses {
 
   #ended(process: Process, end: Exit): void {
     const exit = end.isGuess ? taken(end, process.command) : end
+    const { argv, role, unit } = process.command
+    if (codeOf(exit) !== codeOf(end) && !role.startsWith('stop')) this.#observer.letPass?.(unit, argv.join(' '))
     process.exit = exit
-    if (process.command.role === 'main') this.#observer.down(process.id, process.command, exit, process.asked === true)
+    if (role === 'main') this.#observer.down(process.id, process.command, exit, process.asked === true)
     for (const reply of process.waiting) reply.answer(exit)
     process.waiting = []
     this.#answers(process, null)

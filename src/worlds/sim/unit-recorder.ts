@@ -12,6 +12,12 @@ export function unitRecorder(
 ): ProcessObserver {
   /** Processes that have answered. */
   const answering = new Set<string>()
+  const assume = (unit: string, program: string, more?: { readonly isGuard: true }): void => {
+    const what = `${unit} ${program}`
+    if (assumed.has(what)) return
+    assumed.add(what)
+    world.record({ kind: 'unit.assumed', machine, unit, program, ...more })
+  }
   return {
     up: (process, { unit, hash }) => world.record({ kind: 'unit.up', machine, unit, process, hash }),
     down: (process, { unit }, exit, asked) => {
@@ -28,12 +34,8 @@ export function unitRecorder(
         world.record({ kind: 'unit.silent', machine, unit, process, why: 'nothing listens any more' })
       }
     },
-    assumed: (unit, program) => {
-      const what = `${unit} ${program}`
-      if (assumed.has(what)) return
-      assumed.add(what)
-      world.record({ kind: 'unit.assumed', machine, unit, program })
-    },
+    assumed: (unit, program) => assume(unit, program),
+    letPass: (unit, command) => assume(unit, command, { isGuard: true }),
   }
 }
 

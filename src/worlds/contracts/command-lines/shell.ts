@@ -41,6 +41,30 @@ const SCRIPTS: readonly (readonly [script: string, code: number])[] = [
   ["bash -euo pipefail -c 'for i in 1 2; do false; done; exit 3'", 1],
   ['set -o errexit; false && true; ! true; if false; then :; fi; (false; true) || :; exit 6', 6],
   ['set -e; set +e; false; exit 6', 6],
+  ['set -e; A=$(false); exit 6', 1],
+  ["bash -o pipefail -c '(exit 3) | true'", 3],
+  ["bash -o pipefail -c 'echo a | grep b | wc -l'", 1],
+  // what it sets, and for how long
+  ['A=1; (A=2); A=3 true; echo | A=4; exit $A', 1],
+  ['A=1; unset A; B=; exit ${A:-2}${B:-3}', 23],
+  ["sh -c 'shift; exit $1$#' name 1 2 3", 22],
+  ['set -- "a b" c; n=0; for each in "$@"; do n=$((n+1)); done; exit $n', 2],
+  ['if (exit 5); then :; else exit; fi', 5],
+  ['echo 3 4 5 | { read a b; [ "$b" = "4 5" ] && exit $a; }', 3],
+  ['while read line; do :; done </etc/passwd; exit 4', 4],
+  ["bash -c 'for i in {1..7}; do :; done; [[ -n $NOBODY || $i == 7 ]] && exit $i'", 7],
+  ['case web-1 in db*|web) exit 1;; "web-?") exit 2;; web-[0-9]) exit 3;; *) exit 4;; esac', 3],
+  ['case a in b) exit 1;; esac', 0],
+  ['f() { for i in 1 2; do return $1; done; }; f 3 || f 4; exit $(($? + 1))', 5],
+  ['set -e; f() { false; true; }; f && exit 3', 3],
+  ['n=0; again() { n=$((n+1)); [ $n = 500 ] || again; }; again; [ $n = 500 ]', 0],
+  // jobs and traps
+  ['(sleep 0.1; exit 3) & wait $!', 3],
+  ['sleep 100 & kill $!; wait $!', 143],
+  ['(exec sleep 0.1); exit 4', 4],
+  ["trap 'exit $(($? + 1))' EXIT; false", 2],
+  ["trap 'true' EXIT; exit 3", 3],
+  ["trap 'exit 9' EXIT; trap - EXIT; false", 1],
 ]
 
 /** In this order, with `web` running and `old` ended. */
@@ -50,6 +74,20 @@ const QUESTIONS: readonly (readonly [script: string, code: number])[] = [
   ['docker ps -q -f name=old | grep -q .', 1],
   ["docker ps -aq --filter 'name=^/we$' | grep -q .", 1],
   ['docker ps -q --filter label=role=app | grep -q .', 0],
+  ['docker ps -q -f label=role=app -f label=other | grep -q .', 1],
+  ["docker ps -a -f exited=1 --format '{{.Names}}' | grep -qx old", 0],
+  ["docker ps -a -f before=old --format '{{.Names}}' | grep -qx web", 0],
+  ['docker ps -aq -f since=old | grep -q . || docker ps -q -f health=unhealthy | grep -q .', 1],
+  ['[ "$(docker ps -aq | head -1)" = "$(docker ps -lq)" ] && docker ps -l | grep -q old', 0],
+  ['docker ps -q -f publish=8081 -f network=bridge | grep -q .', 0],
+  ['docker ps --no-such-flag || docker images -z', 125],
+  ['ID=$(docker run -d IMAGE sleep 100) && docker exec $ID true && docker rm -f $ID && docker inspect $ID', 1],
+  ['docker start -a "$(docker create --rm IMAGE false)"', 1],
+  ['A=$(docker run --rm IMAGE false) || exit 7', 7],
+  [
+    'docker create --name=a1 IMAGE true; docker ps -aq -f name=a1 | while read id; do docker rm $id; done; docker rm a1',
+    1,
+  ],
   ["docker ps -a --format '{{.Names}}' | grep -qx old", 0],
   ["docker ps -a --format '{{.Names}}' | grep -qw we", 1],
   ['[ -z "$(docker ps -aq -f name=nobody)" ] && [ $(docker ps -aq | wc -l) -eq 2 ]', 0],
@@ -76,6 +114,21 @@ export function shellPromises(bench: () => CommandBench): void {
   promise('a script finds out what its engine has', bench, async (on) => {
     await on.all('0 run -d --name web -l role=app -p 8081:80 IMAGE sleep 100', '1 run --name old IMAGE false')
     for (const [script, code] of QUESTIONS) expect([script, await on.script(script)]).toEqual([script, code])
+  })
+
+  promise('a trap clears up behind a script that is stopped', bench, async (on) => {
+    const lines = [
+      ["trap 'docker rm -f web; exit 3' TERM", { kind: 'exited', code: 3 }],
+      ["trap 'docker rm -f web' EXIT", { kind: 'killed', signal: 'TERM' }],
+    ] as const
+    for (const [trap, exit] of lines) {
+      const script = `${trap}; docker run -d --name web ${on.machine.image} sleep 100; docker wait web & wait`
+      const shell = await on.machine.start(['/bin/bash', '-c', script])
+      await on.runs('web')
+      await shell.signal('TERM')
+      expect(await shell.exit).toMatchObject(exit)
+      await on.all('1 inspect web')
+    }
   })
 
   promise('a script that goes on for ever ends on SIGTERM', bench, async (on) => {

@@ -5,7 +5,7 @@
 
 import type { Exit } from '../../../fleet/manager/processes.ts'
 import { exited, type Order, type Place, type Running, type Watcher } from '../programs/running.ts'
-import { isVariable, nameIn } from '../programs/unknown.ts'
+import { isPrinted, isVariable, nameIn } from '../programs/unknown.ts'
 import type { Container } from './container.ts'
 import { COMMANDS } from './commands.ts'
 import type { Engine } from './engine.ts'
@@ -33,6 +33,7 @@ export class DockerClient implements Running {
   #following: readonly { readonly container: Container; readonly watcher: Watcher }[] = []
   /** Signals that came before the container ran. */
   #early: string | undefined
+  #hasGuessed = false
   #over = false
 
   constructor(order: Order, { engine, launch }: ClientParts, watcher: Watcher) {
@@ -47,7 +48,9 @@ export class DockerClient implements Running {
   }
 
   find(name: string): Container | undefined {
-    return this.engine.find(nameIn(this.order.unit, name))
+    const container = this.engine.find(nameIn(this.order.unit, name))
+    if (!container && isPrinted(name)) this.guess()
+    return container
   }
 
   begin(): void {
@@ -60,7 +63,7 @@ export class DockerClient implements Running {
       else this.end(1, `docker: '${name}' is not a docker command.`)
     } catch (error) {
       if (!(error instanceof FlagsInvalid)) throw error
-      this.end(name === 'run' ? 125 : 1, name === 'run' ? `docker: ${error.message}` : error.message)
+      this.end(name === 'run' || error.isOfFlag ? 125 : 1, name === 'run' ? `docker: ${error.message}` : error.message)
     }
   }
 
@@ -94,7 +97,19 @@ export class DockerClient implements Running {
   }
 
   end(code: number, says?: string): void {
-    this.#end(exited(code, code === 0 ? undefined : says))
+    const exit = exited(code, code === 0 ? undefined : says)
+    this.#end(this.#hasGuessed ? { ...exit, isGuess: true } : exit)
+  }
+
+  /** How it ends rests on what only the real machine can tell. */
+  guess(): void {
+    this.#hasGuessed = true
+  }
+
+  /** Ends well, and prints the id of what it has made. */
+  endWith({ id }: Container): void {
+    this.#watcher.prints?.(id)
+    this.end(0)
   }
 
   #end(exit: Exit): void {

@@ -1,6 +1,6 @@
 // The commands of `docker`, by their names. Those that are only asked for what they print do nothing here: queries.ts.
 
-import { nameIn } from '../programs/unknown.ts'
+import { isPrinted, nameIn } from '../programs/unknown.ts'
 import type { DockerClient } from './client.ts'
 import type { Container } from './container.ts'
 import { tagged } from './images.ts'
@@ -56,6 +56,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     const { on, rest } = flagsOf('rmi', args)
     const { containers, images } = client.engine
     const [image] = atLeastOne(rest)
+    if (isPrinted(image) && !images.has(image)) return client.end(0)
     const user = containers.find(({ made }) => tagged(made.image) === tagged(image))
     if (user && !on.has('force')) {
       const why = `container ${user.id} is using its referenced image`
@@ -110,6 +111,8 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     for (const tag of flagsOf('build', args).values.get('tag') ?? []) client.engine.images.add(tag)
     client.end(0)
   },
+  ps: lists,
+  images: lists,
   network,
   volume,
   prune,
@@ -119,8 +122,8 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   pause: needsRunning,
   unpause: needsRunning,
   ...Object.fromEntries(
-    `builder buildx commit config context cp diff events export image-prune images import info load login logout manifest node plugin
-     ps push save search secret service stack stats swarm trust update version`
+    `builder buildx commit config context cp diff events export image-prune import info load login logout manifest node plugin
+     push save search secret service stack stats swarm trust update version`
       .split(/\s+/)
       .map((name) => [name, nothing] as const),
   ),
@@ -143,7 +146,7 @@ function each(
   for (const name of meant) {
     const container = client.find(name)
     if (container) act(container, answer)
-    else answer(mayBeMissing ? undefined : `No such container: ${name}`)
+    else answer(mayBeMissing || isPrinted(name) ? undefined : `No such container: ${name}`)
   }
 }
 
@@ -156,6 +159,11 @@ function inspectAs(unsaid: string): Command {
     const missing = rest.find((name) => !isThere(name))
     client.end(missing === undefined ? 0 : 1, `Error: No such ${type}: ${missing ?? ''}`)
   }
+}
+
+function lists(client: DockerClient, args: readonly string[], command: string): void {
+  flagsOf(command, args)
+  client.end(0)
 }
 
 /** Removes all containers that do not run. */

@@ -22,6 +22,11 @@ export interface ParsedFlags {
 /** The client does not understand its flags. The message is the client's. */
 export class FlagsInvalid extends Error {
   readonly code = 'FLAGS_INVALID'
+
+  /** Not of an argument or a value: the client has another exit code for that. */
+  get isOfFlag(): boolean {
+    return /^(?:unknown (?:shorthand )?flag|flag needs)/.test(this.message)
+  }
 }
 
 /** @throws FlagsInvalid */
@@ -114,10 +119,10 @@ export const RUN_FLAGS: FlagSet = {
 /** Of all other commands together: no letter means two things where it matters. */
 export const OTHER_FLAGS: FlagSet = {
   values: words(`
-    alias aux-address build-arg cache-from detach-keys driver env env-file file filter format gateway ip ip-range ipam-driver label
+    alias aux-address build-arg cache-from detach-keys driver env env-file file filter format gateway ip ip-range ipam-driver label last
     memory name network opt password platform signal since subnet tag tail target time timeout type until user username workdir`),
   switches: words(`
-    all all-tags attach attachable debug detach details disable-content-trust follow force force-rm help interactive internal ipv6
+    all all-tags attach attachable debug detach details digests disable-content-trust follow force force-rm help interactive internal ipv6
     latest link no-cache no-prune no-trunc password-stdin privileged pull quiet rm size timestamps tty volumes`),
   short: {},
 }
@@ -130,6 +135,7 @@ export const SHORT: Readonly<Record<string, Readonly<Record<string, string>>>> =
   kill: { s: 'signal' },
   rm: { f: 'force', l: 'link', v: 'volumes' },
   rmi: { f: 'force' },
+  'volume rm': { f: 'force' },
   inspect: { f: 'format' },
   'container-inspect': { f: 'format' },
   logs: { f: 'follow', n: 'tail', t: 'timestamps' },
@@ -137,5 +143,5 @@ export const SHORT: Readonly<Record<string, Readonly<Record<string, string>>>> =
   exec: { d: 'detach', e: 'env', i: 'interactive', t: 'tty', u: 'user', w: 'workdir' },
   build: { c: 'memory', f: 'file', m: 'memory', q: 'quiet', t: 'tag' },
   login: { u: 'username', p: 'password', e: 'label' },
-  '': { a: 'all', d: 'driver', f: 'filter', l: 'latest', n: 'tail', o: 'opt', q: 'quiet', s: 'size' },
+  '': { a: 'all', d: 'driver', f: 'filter', l: 'latest', n: 'last', o: 'opt', q: 'quiet', s: 'size' },
 }

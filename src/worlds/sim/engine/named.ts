@@ -1,5 +1,6 @@
 // `docker network` and `docker volume`: of either an engine keeps the names.
 
+import { isPrinted } from '../programs/unknown.ts'
 import type { DockerClient } from './client.ts'
 import { finish, flagsOf } from './replies.ts'
 
@@ -27,11 +28,11 @@ export function network(client: DockerClient, args: readonly string[]): void {
 }
 
 export function volume(client: DockerClient, args: readonly string[]): void {
-  const { on, rest, values } = flagsOf('volume', args)
+  const { on, rest, values } = flagsOf(`volume ${args[0]}`, args)
   const { volumes } = client.engine
   const [what, name = values.get('name')?.at(-1)] = rest
   if (name === undefined) return client.end(0)
-  const isMissed = (what === 'inspect' || (what === 'rm' && !on.has('force'))) && !volumes.has(name)
+  const isMissed = !isPrinted(name) && (what === 'inspect' || (what === 'rm' && !on.has('force'))) && !volumes.has(name)
   if (what === 'create') volumes.add(name)
   if (what === 'rm') volumes.delete(name)
   finish(client, isMissed ? `No such volume: ${name}` : undefined)

@@ -1,60 +1,61 @@
 // What the commands of `docker` print that only look at the engine: scripts ask so whether a container, an image or a network is there.
 
+import type { UnitName } from '../../../fleet/unit.ts'
 import type { Output } from '../programs/running.ts'
+import { isPrinted, nameIn, nameSeenBy } from '../programs/unknown.ts'
 import { commandOf } from './client.ts'
 import type { Container } from './container.ts'
 import type { Engine } from './engine.ts'
+import { filtered, type Row } from './filters.ts'
 import { FlagsInvalid, type ParsedFlags } from './flags.ts'
 import { tagged } from './images.ts'
 import { flagsOf } from './replies.ts'
 
-/** One thing that is listed, by the fields that `--format` and `--filter` have for it. */
-type Row = Readonly<Record<string, string>>
-
-/** @param argv all its words are known @returns undefined: it is no such command, or asks for something that the model does not keep */
-export function printedBy(engine: Engine, argv: readonly string[]): Output | undefined {
+/** @param unit whose script asks @returns undefined: it is no such command, or asks for something that the model does not keep */
+export function printedBy(engine: Engine, argv: readonly string[], unit: UnitName): Output | undefined {
   const [name, ...args] = commandOf(argv)
   try {
-    return queried(engine, name, flagsOf(name, args))
+    return queried(engine, name, flagsOf(name, args), unit)
   } catch (error) {
     if (error instanceof FlagsInvalid) return undefined
     throw error
   }
 }
 
-function queried(engine: Engine, name: string, flags: ParsedFlags): Output | undefined {
+function queried(engine: Engine, name: string, flags: ParsedFlags, unit: UnitName): Output | undefined {
   const [first = ''] = flags.rest
+  const filters = flags.values.get('filter') ?? []
   switch (name) {
     case 'ps': {
-      const all = flags.on.has('all') || flags.values.get('filter')?.some((each) => each.startsWith('status='))
-      const shown = engine.containers.filter(({ state }) => all === true || state === 'running')
-      return listed(shown.map(rowOf), '{{.ID}} {{.Image}} {{.Status}} {{.Ports}} {{.Names}}', flags)
+      const isLatest = flags.on.has('latest')
+      const all = isLatest || flags.on.has('all') || filters.some((each) => each.startsWith('status='))
+      const rows = filtered(
+        engine.containers.toReversed().map((each) => rowOf(each, unit)),
+        filters,
+      )
+      const shown = rows?.filter(({ State }) => all || State === 'running').slice(0, isLatest ? 1 : undefined)
+      return listed(shown, '{{.ID}} {{.Image}} {{.Status}} {{.Ports}} {{.Names}}', flags)
     }
     case 'images': {
       const rows = engine.images.all.map(imageRow)
       const named = rows.filter(({ ID, Repository }) => first === '' || ID === tagged(first) || Repository === first)
-      return listed(named, '{{.Repository}} {{.Tag}}', flags)
+      return listed(filtered(named, filters), '{{.Repository}} {{.Tag}}', flags)
     }
     case 'network':
     case 'volume': {
-      const names = [...(name === 'network' ? engine.networks : engine.volumes)]
-      return first === 'ls'
-        ? listed(
-            names.map((each) => ({ ID: each, Name: each })),
-            '{{.Name}}',
-            flags,
-          )
-        : undefined
+      const rows = [...(name === 'network' ? engine.networks : engine.volumes)].map((ID) => ({ ID, Name: ID }))
+      return first === 'ls' ? listed(filtered(rows, filters), '{{.Name}}', flags) : undefined
     }
     case 'inspect':
     case 'container-inspect':
-      return inspected(engine, first, flags)
+      return inspected(engine, unit, flags)
     default:
       return undefined
   }
 }
 
-function rowOf({ id, name, made, state, exitCode, answering }: Container): Row {
+function rowOf({ id, name: kept, made, state, exitCode, answering }: Container, unit: UnitName): Row {
+  const name = nameSeenBy(unit, kept)
   // its image may have a check, for which a script waits
   const running = answering === 'silent' ? 'Up (health: starting)' : 'Up (healthy)'
   const ports = made.publishes.map(
@@ -64,6 +65,7 @@ function rowOf({ id, name, made, state, exitCode, answering }: Container): Row {
   return {
     ...{ ID: id, Id: id, Names: name, Name: `/${name}`, Image: made.image, Labels: made.labels.join(',') },
     ...{ State: state, Status: words[state], Ports: ports.join(', '), 'State.Status': state },
+    ...{ Networks: made.network, Mounts: made.volumes.join(',') },
     ...{ 'State.Running': `${state === 'running'}`, 'State.ExitCode': `${exitCode}` },
   }
 }
@@ -73,37 +75,18 @@ function imageRow(image: string): Row {
   return { ID: image, Repository, Tag } // its name does for its id
 }
 
-function inspected(engine: Engine, name: string, { values, rest }: ParsedFlags): Output | undefined {
-  const [container, format] = [engine.find(name), values.get('format')?.at(-1)]
+function inspected(engine: Engine, unit: UnitName, { values, rest }: ParsedFlags): Output | undefined {
+  const [name = ''] = rest
+  const [container, format] = [engine.find(nameIn(unit, name)), values.get('format')?.at(-1)]
   if (format === undefined || rest.length !== 1 || engine.images.has(name)) return undefined
-  if (container === undefined) return { lines: [], code: 1 }
-  return allOf([formatted(rowOf(container), format)])
+  if (container === undefined) return isPrinted(name) ? undefined : { lines: [], code: 1 }
+  return allOf([formatted(rowOf(container, unit), format)])
 }
 
-function listed(rows: readonly Row[], columns: string, { on, values }: ParsedFlags): Output | undefined {
-  const filters = Map.groupBy(values.get('filter') ?? [], (filter) => filter.replace(/=.*$/s, ''))
-  if ([...filters.keys()].some((key) => !FILTERS.has(key))) return undefined
-  const isShown = (row: Row): boolean =>
-    [...filters].every(([key, given]) => given.some((each) => FILTERS.get(key)?.(row, each.slice(key.length + 1))))
+function listed(rows: readonly Row[] | undefined, columns: string, { on, values }: ParsedFlags): Output | undefined {
   const format = on.has('quiet') ? '{{.ID}}' : values.get('format')?.at(-1)
-  const lines = rows.filter(isShown).map((row) => formatted(row, format ?? columns))
-  return allOf(format === undefined ? ['NAMES', ...lines] : lines)
-}
-
-/** Of several of one kind any will do. */
-const FILTERS: ReadonlyMap<string, (row: Row, value: string) => boolean> = new Map([
-  ['name', (row, value) => matches(row['Names'] ?? row['Name'] ?? '', value)],
-  ['id', (row, value) => row['ID']?.startsWith(value) === true],
-  ['status', (row, value) => row['State'] === value],
-  ['ancestor', (row, value) => tagged(row['Image'] ?? '') === tagged(value)],
-  ['label', (row, value) => (row['Labels'] ?? '').split(',').some((each) => `${each}=`.startsWith(`${value}=`))],
-])
-
-/** It is a regular expression, of which people use the anchors: `^/web$`. */
-function matches(name: string, pattern: string): boolean {
-  const [, from, part = '', to] = /^(\^?)\/?\??(.*?)(\$?)$/s.exec(pattern) ?? []
-  if (from && to) return name === part
-  return from ? name.startsWith(part) : to ? name.endsWith(part) : name.includes(part)
+  const lines = rows?.map((row) => formatted(row, format ?? columns))
+  return lines && allOf(format === undefined ? ['NAMES', ...lines] : lines)
 }
 
 /** Undefined: the format asks for more. */

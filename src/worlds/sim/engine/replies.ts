@@ -10,11 +10,7 @@ export const SAYS = 'Error response from daemon: '
 export const flagsOf = (command: string, args: readonly string[]): ParsedFlags =>
   parseFlags(args, {
     ...OTHER_FLAGS,
-    short: {
-      ...SHORT[''],
-      ...SHORT[command],
-      ...(args[0] === 'rm' && SHORT['rm']),
-    },
+    short: { ...SHORT[''], ...SHORT[command] },
     stopsAtArgument: command === 'exec',
   })
 

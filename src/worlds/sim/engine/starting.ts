@@ -23,14 +23,14 @@ export function run(client: DockerClient, args: readonly string[]): void {
         const end = (): void => client.end(code, `docker: ${SAYS}${problem}`)
         return container.made.removes ? engine.remove(container, true, end) : end()
       }
-      if (request.isDetached) client.end(0)
+      if (request.isDetached) client.endWith(container)
       else if (!client.isOver) client.follow(container)
     })
   })
 }
 
 export const create = (client: DockerClient, args: readonly string[]): void =>
-  make(client, runRequest(args, client.order), SAYS, 1, () => client.end(0))
+  make(client, runRequest(args, client.order), SAYS, 1, (container) => client.endWith(container))
 
 /** Makes a container, and fetches its image before that where the machine has it not. */
 function make(
@@ -72,7 +72,13 @@ export function exec(client: DockerClient, args: readonly string[]): void {
   if (container?.state !== 'running') return finish(client, notRunning(name, container))
   if (on.has('detach')) return client.end(0)
   if (on.has('interactive') && on.has('tty')) return client.end(1, NO_TERMINAL)
-  const watcher: Watcher = { answers: () => {}, ended: (exit) => client.end(codeOf(exit), exit.says) }
+  const watcher: Watcher = {
+    answers: () => {},
+    ended: (exit) => {
+      if (exit.isGuess) client.guess()
+      client.end(codeOf(exit), exit.says)
+    },
+  }
   const program = client.launch(
     { ...client.order, argv, image: container.made.image, isDaemon: false },
     NOWHERE,

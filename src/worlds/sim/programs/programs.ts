@@ -41,7 +41,6 @@ const MAY_END: App = { ...ENDS, isGuess: true }
 /** Creates the program that a command line runs; `begin` starts it. Undefined: the machine has no such program. */
 export function programsOf(parts: ProgramParts): Launch {
   const { clock, specs } = parts
-  const asked = (argv: readonly string[]) => printedBy(parts.engine(), argv)
   const launch: Launch = (order, place, watcher) => {
     const { argv, image } = order
     const [program = ''] = argv
@@ -60,10 +59,12 @@ export function programsOf(parts: ProgramParts): Launch {
       return new DockerClient(order, { engine: parts.engine(), launch }, watcher)
     }
     if (SHELLS.has(name)) {
-      const { letters, first } = shellOptions(argv.slice(1))
-      const node = letters.has('c') && first !== undefined ? parseScript(first) : undefined
-      if (node) return new ShellRun(node, order, { clock, launch, asked }, place, watcher)
-      if (!letters.has('c') && first !== undefined) return launch({ ...order, argv: [first] }, place, watcher)
+      const options = shellOptions(argv.slice(1))
+      const [first] = options.rest
+      const script = options.named.has('c') && first !== undefined ? parseScript(first) : undefined
+      const asked = (query: readonly string[]) => printedBy(parts.engine(), query, order.unit)
+      if (script) return new ShellRun({ ...options, script }, order, { clock, launch, asked }, place, watcher)
+      if (!options.named.has('c') && first !== undefined) return launch({ ...order, argv: [first] }, place, watcher)
     }
     const app = appFor(order, name, parts)
     return app && new AppRun(app, parts, place, watcher)

@@ -15,6 +15,8 @@ export interface Running {
 export interface Watcher {
   ended(exit: Exit): void
   answers(how: Answering): void
+  /** All that it prints, where that is known: the id of a container that it has made. */
+  prints?(line: string): void
 }
 
 /** What a command prints, and exits with. */

@@ -19,7 +19,7 @@ export function timed(
   launch: (watcher: Watcher) => Running | undefined,
 ): Running | undefined {
   let late: Exit | undefined
-  const program = launch({ answers: (how) => watcher.answers(how), ended: (exit) => watcher.ended(late ?? exit) })
+  const program = launch({ ...watcher, ended: (exit) => watcher.ended(late ?? exit) })
   return (
     program && {
       signal: (name) => program.signal(name),

@@ -7,5 +7,12 @@ export const isUnknown = (word: string): boolean => /\$[\w({]|`/.test(word)
 export const nameIn = (unit: string, name: string): string =>
   isUnknown(name) && !name.includes(' of ') ? `${name} of ${unit}` : name
 
+/** The same as a unit's script reads it in a list. */
+export const nameSeenBy = (unit: string, name: string): string =>
+  name.endsWith(` of ${unit}`) ? name.slice(0, -` of ${unit}`.length) : name.includes(' of ') ? 'another' : name
+
+/** All of the word is what a command prints: `$(cat /run/web.cid)`. It may name any container, or none. */
+export const isPrinted = (word: string): boolean => /^(?:\$\(.*\)|`.*`)$/s.test(word)
+
 /** A variable that is a word of its own. Among options it stands for more of them, or for none: `docker run $OPTS web`. */
 export const isVariable = (word: string): boolean => /^\$(?:\w+|\{\w+\})$/.test(word)

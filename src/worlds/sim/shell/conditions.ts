@@ -1,4 +1,4 @@
-// What `[ … ]` comes to. A file that a script asks for is there, and what is not known equals what it is compared with: so a
+// What `[ … ]` and `case` come to. A file that a script asks for is there, and what is not known equals what it is compared with: so a
 // script that waits for something goes on.
 //
 // Source: POSIX.1-2017, XCU "test".
@@ -6,6 +6,7 @@
 import type { Exit } from '../../../fleet/manager/processes.ts'
 import { exited, guessed } from '../programs/running.ts'
 import { isUnknown } from '../programs/unknown.ts'
+import { partEnd } from './tokens.ts'
 
 const COMPARISONS: Readonly<Record<string, (a: string, b: string) => boolean>> = {
   '=': (a, b) => a === b,
@@ -19,13 +20,14 @@ const COMPARISONS: Readonly<Record<string, (a: string, b: string) => boolean>> =
   '-le': (a, b) => Number(a) <= Number(b),
 }
 
-const ABOUT_FILE = /^-[b-mp-yA-Z]$/
+/** What is asked of a file, or by a regular expression. */
+const NOT_KNOWN = /^(?:-[b-mp-yA-Z]|=~)$/
 
 /** @param args what follows `test`, `[` or `[[` */
 export function tested(args: readonly string[]): Exit {
   const words = /^\]\]?$/.test(args.at(-1) ?? '') ? args.slice(0, -1) : args
   const code = split(words, '-o').some((each) => split(each, '-a').every(isTrue)) ? 0 : 1
-  return words.some((word) => isUnknown(word) || ABOUT_FILE.test(word)) ? guessed(code) : exited(code)
+  return words.some((word) => isUnknown(word) || NOT_KNOWN.test(word)) ? guessed(code) : exited(code)
 }
 
 function split(words: readonly string[], at: string): readonly (readonly string[])[] {
@@ -43,4 +45,18 @@ function isTrue(words: readonly string[]): boolean {
   if (first === '-z') return (second ?? '') === ''
   if (first === '-n') return (second ?? '') !== ''
   return first !== ''
+}
+
+/** @param pattern as it was written: `*`, `?` and `[…]` mean more than themselves, unless they are quoted */
+export function fits(value: string, pattern: string, expanded: (word: string) => string): boolean {
+  const literal = (text: string): string => text.replace(/[^\w\s]/g, '\\$&')
+  let source = ''
+  for (let i = 0; i < pattern.length;) {
+    const [special] = /^(?:[*?]|\[[!^]?(?:\w|0-9|a-[fz]|A-[FZ])+\]|\$\w+)/.exec(pattern.slice(i)) ?? []
+    const part = special ?? pattern.slice(i, partEnd(pattern, i))
+    if (part === '*' || part === '?') source += part === '*' ? '.*' : '.'
+    else source += special?.startsWith('[') ? special.replace('[!', '[^') : literal(expanded(part))
+    i += part.length
+  }
+  return new RegExp(`^${source}$`, 's').test(value)
 }

@@ -1,9 +1,11 @@
-// The control flow of a script: which command follows which. The shell runs the commands: shell-run.ts.
+// The control flow of a script: which command follows which. The shell runs the commands: shell.ts.
 
 import type { Exit } from '../../../fleet/manager/processes.ts'
 import type { Clock } from '../power-timers.ts'
 import { codeOf, exited, guessed, type Output } from '../programs/running.ts'
-import { isIdleLoop } from './idle-loop.ts'
+import { isUnknown } from '../programs/unknown.ts'
+import { fits } from './conditions.ts'
+import type { Scope } from './scope.ts'
 import type { Link, Node } from './syntax.ts'
 import { commandOfXargs } from './xargs.ts'
 
@@ -15,8 +17,10 @@ export type RunMode = 'last' | 'daemon' | 'step'
 
 export interface Result {
   readonly exit: Exit
-  /** What follows is not to be run: of the script, or of the innermost loop. */
-  readonly leaves?: 'script' | 'loop' | 'pass'
+  /** What follows is not to be run: of the script, of the function, or of the innermost loop. */
+  readonly leaves?: 'script' | 'function' | 'loop' | 'pass'
+  /** See Watcher. */
+  readonly printed?: string | undefined
 }
 
 export type Done = (result: Result) => void
@@ -30,15 +34,16 @@ const FOR_PASS_MS = 1
 
 /** What a script needs of its shell. */
 export interface Commands {
-  /** Runs a command, whose words are as they were written. */
-  run(words: readonly string[], manner: RunMode, done: Done): void
+  readonly scope: Scope
+  /** Runs a command, whose words are as they were written. @param flow runs the body, where it is a function */
+  run(words: readonly string[], manner: RunMode, flow: Flow, done: Done): void
+  subshell(): Commands
+  inBackground(run: (shell: Commands, done: Done) => void): void
+  isIdleLoop(node: Node): boolean
   /** Undefined: it is not known. */
   outputOf(node: Node): Output | undefined
-  /** `set -e` */
-  readonly endsOnFailure: boolean
   /** Its unit expects the script to do its work and end. */
   readonly isToEnd: boolean
-  assign(variable: string, value: string): void
   expanded(word: string): readonly string[]
   /** False: the shell ends, and nothing is to be run any more. */
   goesOn(): boolean
@@ -58,25 +63,49 @@ export class Flow {
 
   run(node: Node, manner: RunMode, done: Done): void {
     if (!this.#commands.goesOn()) return
+    this.#run(node, manner, (result) => {
+      this.#commands.scope.status = codeOf(result.exit)
+      done(result)
+    })
+  }
+
+  /** In a subshell, which is all that an `exit` there ends. */
+  apart(subshell: Commands, node: Node, manner: RunMode, done: Done): void {
+    const flow = new Flow(subshell, this.#clock, this.#tested === this)
+    flow.run(node, manner === 'last' ? 'daemon' : manner, ({ exit, printed }) =>
+      flow.leave(exit, (after) => done({ exit: after, printed })),
+    )
+  }
+
+  /** The shell ends: its trap for that is run, and may give it another exit code. */
+  leave(exit: Exit, done: (exit: Exit) => void): void {
+    const { scope } = this.#commands
+    const trap = scope.traps.get('EXIT')
+    if (!trap) return done(exit)
+    scope.status = codeOf(exit)
+    this.run(trap, 'step', (result) => done(result.leaves === 'script' ? result.exit : exit))
+  }
+
+  #run(node: Node, manner: RunMode, done: Done): void {
     switch (node.kind) {
       case 'command':
-        return this.#commands.run(node.words, manner, this.#checked(done))
+        return this.#commands.run(node.words, manner, this, this.#checked(done))
       case 'list':
         return this.#list([{ operator: ';', node: node.first }, ...node.rest], SUCCEEDED, manner, done)
       case 'pipe':
-        return this.#tested.#pipe(node.nodes, manner, this.#checked(done))
+        return this.#pipe(node.nodes, manner, this.#checked(done))
       case 'subshell':
-        return this.run(node.node, manner, ({ exit }) => this.#checked(done)({ exit }))
+        return this.apart(this.#commands.subshell(), node.node, manner, this.#checked(done))
       case 'not':
         return this.#tested.run(node.node, 'step', (result) => {
           const code = codeOf(result.exit) === 0 ? 1 : 0
           done(result.leaves ? result : { exit: result.exit.isGuess ? guessed(code) : exited(code) })
         })
       case 'background':
-        this.run(node.node, 'daemon', () => {})
+        this.#commands.inBackground((shell, ended) => this.apart(shell, node.node, 'daemon', ended))
         return done(SUCCEEDED)
       case 'loop':
-        if (isIdleLoop(node)) return this.#commands.run(['sleep', 'infinity'], 'step', done)
+        if (this.#commands.isIdleLoop(node)) return this.#commands.run(['sleep', 'infinity'], 'step', this, done)
         return this.#loop(node, done)
       case 'for':
         return this.#for(
@@ -92,12 +121,17 @@ export class Flow {
           else if (node.otherwise) this.run(node.otherwise, manner, decidedBy(result, done, node.otherwise))
           else done(SUCCEEDED)
         })
+      case 'case':
+        return this.#case(node, manner, done)
+      case 'function':
+        this.#commands.scope.functions.set(node.name, node.body)
+        return done(SUCCEEDED)
     }
   }
 
   #checked(done: Done): Done {
     return (result) => {
-      const ends = this.#tested !== this && this.#commands.endsOnFailure && codeOf(result.exit) !== 0
+      const ends = this.#tested !== this && this.#commands.scope.options.get('e') && codeOf(result.exit) !== 0
       done(ends ? { ...result, leaves: 'script' } : result)
     }
   }
@@ -109,10 +143,7 @@ export class Flow {
     // a command that only `||` follows is the last one to run, unless it fails
     const isLast = rest.length === 0 ? manner : rest.every(({ operator }) => operator === '||') ? 'daemon' : 'step'
     const flow = rest[0] && rest[0].operator !== ';' ? this.#tested : this
-    const goOn: Done = (result) => {
-      this.#commands.assign('?', `${codeOf(result.exit)}`)
-      this.#list(rest, result, manner, done)
-    }
+    const goOn: Done = (result) => this.#list(rest, result, manner, done)
     flow.run(
       link.node,
       manner === 'step' ? 'step' : isLast,
@@ -124,53 +155,70 @@ export class Flow {
   #pipe(nodes: readonly Node[], manner: RunMode, done: Done): void {
     const known = this.#commands.outputOf({ kind: 'pipe', nodes })
     if (known) return done({ exit: exited(known.code) })
-    if (this.#xargs(nodes, done)) return
-    let alive = nodes.length
-    let last = SUCCEEDED
-    for (const node of nodes) {
-      this.run(node, manner === 'step' ? 'step' : 'daemon', (result) => {
-        if (node === nodes.at(-1)) last = { exit: result.exit }
-        if (--alive === 0) done(last)
+    const input = this.#commands.outputOf({ kind: 'pipe', nodes: nodes.slice(0, -1) })
+    const exits: Exit[] = input ? [exited(input.code)] : []
+    const running = input ? nodes.slice(-1) : nodes
+    const first = exits.length
+    let alive = running.length
+    for (const [index, node] of running.entries()) {
+      this.#fed(node, input?.lines, manner === 'step' ? 'step' : 'daemon', ({ exit }) => {
+        exits[first + index] = exit
+        if (--alive > 0) return
+        const failure = this.#commands.scope.options.get('pipefail') && exits.findLast((each) => codeOf(each) !== 0)
+        done({ exit: failure || (exits.at(-1) as Exit) })
       })
     }
   }
 
-  /** `docker ps -aq | xargs -r docker rm`. False: it is no such pipe, or what goes through it is not known. */
-  #xargs(nodes: readonly Node[], done: Done): boolean {
-    const last = nodes.at(-1)
-    const input = this.#commands.outputOf({ kind: 'pipe', nodes: nodes.slice(0, -1) })
-    const words = input && last?.kind === 'command' ? commandOfXargs(last.words, input.lines) : undefined
-    if (words === undefined) return false
-    this.#commands.run(words, 'step', ({ exit }) =>
-      done(codeOf(exit) === 0 ? SUCCEEDED : { exit: exited(123, exit.says) }),
+  /** A command of a pipe: `xargs -r docker rm`, `while read id`. @param input undefined: it is not known */
+  #fed(node: Node, input: readonly string[] | undefined, manner: RunMode, done: Done): void {
+    const shell = this.#commands.subshell()
+    shell.scope.input = input && [...input]
+    const words = input && node.kind === 'command' ? commandOfXargs(node.words, input) : undefined
+    if (!words) return this.apart(shell, node, manner, done)
+    this.apart(shell, { kind: 'command', words }, 'step', ({ exit }) =>
+      done(codeOf(exit) === 0 ? SUCCEEDED : { exit: { ...exit, ...exited(123) } }),
     )
-    return true
   }
 
-  #loop(loop: Extract<Node, { readonly kind: 'loop' }>, done: Done): void {
+  /** A word that is not known fits the first pattern. */
+  #case({ branches, word }: Extract<Node, { readonly kind: 'case' }>, manner: RunMode, done: Done): void {
+    const expanded = (each: string): string => this.#commands.expanded(each).join(' ')
+    const value = expanded(word)
+    const isGuess = isUnknown(value)
+    const body = branches.find(({ patterns }) => isGuess || patterns.some((each) => fits(value, each, expanded)))?.body
+    if (!body) return done(SUCCEEDED)
+    this.run(body, manner, isGuess ? decidedBy({ exit: guessed(0) }, done, body) : done)
+  }
+
+  #loop(loop: Extract<Node, { readonly kind: 'loop' }>, done: Done, last = SUCCEEDED): void {
     const from = this.#clock.now()
     this.#tested.run(loop.condition, 'step', (condition) => {
       if (condition.leaves) return done(condition)
-      if ((codeOf(condition.exit) === 0) === loop.until) return done(SUCCEEDED)
-      if (condition.exit.isGuess && this.#commands.isToEnd) return done(SUCCEEDED) // what it waits for comes
+      if ((codeOf(condition.exit) === 0) === loop.until) return done(last)
+      // what it waits for comes, and what it reads has an end
+      if (condition.exit.isGuess && (this.#commands.isToEnd || reads(loop.condition))) return done(SUCCEEDED)
       this.run(loop.body, 'step', (result) => {
-        if (result.leaves === 'script') return done(result)
         if (result.leaves === 'loop') return done(SUCCEEDED)
-        this.#clock.after(Math.max(0, from + PASS_MS - this.#clock.now()), () => this.#loop(loop, done))
+        if (result.leaves && result.leaves !== 'pass') return done(result)
+        const waitMs = Math.max(0, from + PASS_MS - this.#clock.now())
+        this.#clock.after(waitMs, () => this.#loop(loop, done, { exit: result.exit }))
       })
     })
   }
 
   #for(variable: string, [value, ...rest]: readonly string[], body: Node, done: Done, last = SUCCEEDED): void {
     if (value === undefined) return done(last)
-    this.#commands.assign(variable, value)
+    this.#commands.scope.variables.set(variable, value)
     this.run(body, 'step', (result) => {
-      if (result.leaves === 'script') done(result)
-      else if (result.leaves === 'loop') done(SUCCEEDED)
+      if (result.leaves === 'loop') done(SUCCEEDED)
+      else if (result.leaves && result.leaves !== 'pass') done(result)
       else this.#clock.after(FOR_PASS_MS, () => this.#for(variable, rest, body, done, { exit: result.exit }))
     })
   }
 }
+
+const reads = (node: Node): boolean => node.kind === 'command' && node.words.includes('read')
 
 /** Where a script gives up because of a guess, that is one too: `[ -f /run/lock ] && exit 1`. What another program does there is none. */
 const decidedBy = (condition: Result, done: Done, branch: Node): Done =>
@@ -179,5 +227,5 @@ const decidedBy = (condition: Result, done: Done, branch: Node): Done =>
 function givesUp(node: Node): boolean {
   if (node.kind === 'list') return givesUp(node.rest.at(-1)?.node ?? node.first)
   if (node.kind === 'subshell') return givesUp(node.node)
-  return node.kind === 'command' && /^(?:exit|(?:.*\/)?false)$/.test(node.words[0] ?? '')
+  return node.kind === 'command' && /^(?:exit|return|(?:.*\/)?false)$/.test(node.words[0] ?? '')
 }

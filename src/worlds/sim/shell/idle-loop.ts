@@ -1,35 +1,45 @@
-// Endless loops without any effect in the simulation, such as one that announces a service again and again. They are run as
-// `sleep infinity`.
+// Parts of a script without any effect in the simulation. An endless loop of that kind, such as one that announces a service again
+// and again, is run as `sleep infinity`.
 
 import type { Node } from './syntax.ts'
 
-/** Commands that may end a loop, or have an effect outside of it. */
-const HAS_EFFECT =
-  /^(?:(?:.*\/)?(?:app|docker|false|sh|bash|dash|env|timeout|sudo)|break|continue|eval|exec|exit|return|wait)$/
+type Functions = ReadonlyMap<string, Node>
 
-export const isIdleLoop = (node: Node): boolean =>
-  node.kind === 'loop' && !node.until && isAlways(node.condition) && isIdle(node.body)
+/** Commands that may end a loop, or have an effect outside of it; a variable may stand for any. */
+const HAS_EFFECT =
+  /^(?:(?:.*\/)?(?:app|docker|false|sh|bash|dash|env|timeout|sudo|xargs)|break|command|continue|eval|exec|exit|kill|return|wait|"?\$.*)$/
+
+const RUNS_DOCKER = /(?:\$\(|`).*\bdocker /s
+
+export const isIdleLoop = (node: Node, functions: Functions): boolean => node.kind === 'loop' && isIdle(node, functions)
 
 const isAlways = (node: Node): boolean =>
   node.kind === 'command' && /^(?:(?:.*\/)?true|:|\[ 1 \])$/.test(node.words.join(' '))
 
-function isIdle(node: Node): boolean {
+export function isIdle(node: Node, functions: Functions): boolean {
+  const all = (...nodes: readonly (Node | undefined)[]): boolean =>
+    nodes.every((each) => !each || isIdle(each, functions))
   switch (node.kind) {
-    case 'command':
-      return !HAS_EFFECT.test(node.words.find((word) => !/^[A-Za-z_]\w*=/.test(word)) ?? '')
+    case 'command': {
+      const name = node.words.find((word) => !/^[A-Za-z_]\w*=/.test(word)) ?? ''
+      return !HAS_EFFECT.test(name) && !functions.has(name) && !node.words.some((word) => RUNS_DOCKER.test(word))
+    }
     case 'list':
-      return isIdle(node.first) && node.rest.every((link) => isIdle(link.node))
+      return all(node.first, ...node.rest.map((link) => link.node))
     case 'pipe':
-      return node.nodes.every(isIdle)
+      return all(...node.nodes)
     case 'not':
     case 'subshell':
     case 'background':
-      return isIdle(node.node)
+      return all(node.node)
     case 'loop':
-      return isAlways(node.condition) && !node.until && isIdle(node.body)
+      return isAlways(node.condition) && !node.until && all(node.body)
     case 'for':
-      return isIdle(node.body)
+    case 'function':
+      return all(node.body)
     case 'if':
-      return isIdle(node.condition) && isIdle(node.then) && (node.otherwise === undefined || isIdle(node.otherwise))
+      return all(node.condition, node.then, node.otherwise)
+    case 'case':
+      return all(...node.branches.map(({ body }) => body))
   }
 }

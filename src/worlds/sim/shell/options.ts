@@ -1,22 +1,23 @@
 // The options of a shell, as its command line and `set` have them: `bash -euo pipefail -c …`.
 
 export interface ShellOptions {
-  /** Those that are named, and whether each is switched on. `-o errexit` is `e`. */
-  readonly letters: ReadonlyMap<string, boolean>
-  /** What follows them: with `c` a script, else its file. */
-  readonly first: string | undefined
+  /** Those that are named, by their letter or else their name, and whether each is switched on. `-o errexit` is `e`. */
+  readonly named: ReadonlyMap<string, boolean>
+  /** What follows them: with `c` a script, else its file; then the arguments. */
+  readonly rest: readonly string[]
 }
 
 export function shellOptions(args: readonly string[]): ShellOptions {
-  const letters = new Map<string, boolean>()
-  let i = 0
-  for (; /^[-+]/.test(args[i] ?? ''); i++) {
-    const arg = args[i] as string
+  const named = new Map<string, boolean>()
+  const rest = [...args]
+  while (/^[-+]/.test(rest[0] ?? '')) {
+    const arg = rest.shift() as string
+    if (arg === '--') break
     if (arg.startsWith('--')) continue
     for (const letter of arg.slice(1)) {
-      const isErrexit = /[oO]/.test(letter) && args[++i] === 'errexit'
-      letters.set(isErrexit ? 'e' : letter, arg.startsWith('-'))
+      const name = /[oO]/.test(letter) ? (rest.shift() ?? '') : letter
+      named.set(name === 'errexit' ? 'e' : name, arg.startsWith('-'))
     }
   }
-  return { letters, first: args[i] }
+  return { named, rest }
 }

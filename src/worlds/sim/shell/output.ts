@@ -8,6 +8,8 @@ export interface Surroundings {
   expanded(word: string): readonly string[]
   /** What a command line of `docker` prints; undefined: that is not known. */
   asked(argv: readonly string[]): Output | undefined
+  /** A pipe fails where any of its commands does. */
+  readonly pipefail: boolean
 }
 
 /** Undefined: it is not known, or the commands do more than print. */
@@ -21,7 +23,10 @@ export function outputOf(node: Node, around: Surroundings, input?: readonly stri
       )
     case 'pipe':
       return node.nodes.slice(1).reduce(
-        (before, next) => before && outputOf(next, around, before.lines),
+        (before, next) => {
+          const output = before && outputOf(next, around, before.lines)
+          return before && output?.code === 0 && around.pipefail ? { ...output, code: before.code } : output
+        },
         outputOf(node.nodes[0] as Node, around), // a pipe has commands
       )
     case 'list':
@@ -41,6 +46,10 @@ export function outputOf(node: Node, around: Surroundings, input?: readonly stri
 /** A loop over more is no wait for something any more, and only costs time. */
 const MOST_NUMBERS = 1_000
 
+/** Undefined: they are too many. */
+export const numbersOf = (from: number, to: number): readonly string[] | undefined =>
+  to - from < MOST_NUMBERS ? Array.from({ length: to - from + 1 }, (_, index) => `${from + index}`) : undefined
+
 const printed = (...lines: readonly string[]): Output => ({ lines, code: 0 })
 
 function printedBy(argv: readonly string[], around: Surroundings, input?: readonly string[]): Output | undefined {
@@ -50,12 +59,18 @@ function printedBy(argv: readonly string[], around: Surroundings, input?: readon
   if (name === 'awk' && /^\{ ?print \$1 ?\}$/.test(args.join(' '))) {
     return input && printed(...input.map((line) => line.replace(/ .*/, '')))
   }
+  if (name === 'docker') return around.asked(argv)
   if (argv.some(isUnknown)) return undefined
   switch (name) {
-    case 'docker':
-      return around.asked(argv)
     case 'true':
       return printed()
+    case 'head':
+    case 'tail': {
+      const count = Number(/^-(?:n ?)?([1-9]\d*)$/.exec(args.join(' '))?.[1])
+      return input && count > 0
+        ? printed(...(name === 'head' ? input.slice(0, count) : input.slice(-count)))
+        : undefined
+    }
     case 'echo':
       return args[0]?.startsWith('-') ? undefined : printed(args.join(' '))
     case 'expr': {
@@ -64,8 +79,8 @@ function printedBy(argv: readonly string[], around: Surroundings, input?: readon
     }
     case 'seq': {
       const [from = NaN, to = NaN] = (args.length === 1 ? ['1', ...args] : args).map(Number)
-      const length = args.length <= 2 && to - from < MOST_NUMBERS ? Math.max(0, to - from + 1) : undefined
-      return length === undefined ? undefined : printed(...Array.from({ length }, (_, index) => `${from + index}`))
+      const numbers = args.length <= 2 ? numbersOf(from, to) : undefined
+      return numbers && printed(...numbers)
     }
     case 'grep':
     case 'egrep':

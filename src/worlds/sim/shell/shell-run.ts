@@ -1,23 +1,15 @@
-// A shell that runs a script: `sh -c "…"`, as unit files have it. The commands run in the place of the shell, and are signalled
-// with it, as all that belongs to a unit is.
+// A shell that runs a script, as a process: `sh -c "…"`, as unit files have it. The commands run in the place of the shell, and are
+// signalled with it, as all that belongs to a unit is.
 
 import type { Exit } from '../../../fleet/manager/processes.ts'
 import type { Clock } from '../power-timers.ts'
-import {
-  exited,
-  guessed,
-  type Order,
-  type Output,
-  type Place,
-  type Running,
-  type Watcher,
-} from '../programs/running.ts'
-import { tested } from './conditions.ts'
-import { type Commands, type Done, Flow, SUCCEEDED, type RunMode } from './flow.ts'
-import { shellOptions } from './options.ts'
-import { outputOf } from './output.ts'
-import { type Node, parseScript } from './syntax.ts'
-import { expanded } from './words.ts'
+import { codeOf, exited, type Order, type Output, type Place, type Running, type Watcher } from '../programs/running.ts'
+import { type Done, Flow } from './flow.ts'
+import { Jobs } from './jobs.ts'
+import type { ShellOptions } from './options.ts'
+import type { Scope } from './scope.ts'
+import { type Launch, Shell, type ShellProcess } from './shell.ts'
+import type { Node } from './syntax.ts'
 
 /** What a shell needs of its machine. */
 export interface ShellParts {
@@ -28,178 +20,148 @@ export interface ShellParts {
   readonly asked: (argv: readonly string[]) => Output | undefined
 }
 
-/** What changes only the shell itself. */
-const BUILT_IN: ReadonlySet<string> = new Set(
-  ': alias cd command declare hash local readonly shift trap type ulimit umask unset'.split(' '),
-)
+export interface Invocation extends ShellOptions {
+  readonly script: Node
+}
 
-export class ShellRun implements Running, Commands {
+export class ShellRun implements Running {
   readonly #script: Node
   readonly #order: Order
   readonly #parts: ShellParts
-  readonly #flow: Flow
   readonly #place: Place
   readonly #watcher: Watcher
-  readonly #variables: Map<string, string>
-  /** There may be variables that are not known: from a file that was read, or from the container's image. */
-  #hasOthers: boolean
+  readonly #scope: Scope
+  readonly #process: ShellProcess
   readonly #children = new Set<Running>()
-  /** Called once no child runs any more. */
-  #waiting: (() => void) | undefined
+  /** Signals whose traps are yet to be run. */
+  readonly #caught = new Set<string>()
   /** The program that has replaced the shell. */
   #successor: Running | undefined
   /** The signal that ends it as soon as its command has ended. */
   #dies: string | undefined
-  #over = false
-  endsOnFailure: boolean
+  /** While it is leaving only its trap for `EXIT` runs. */
+  #state: 'running' | 'leaving' | 'over' = 'running'
 
-  constructor(script: Node, order: Order, parts: ShellParts, place: Place, watcher: Watcher) {
+  constructor({ named, rest, script }: Invocation, order: Order, parts: ShellParts, place: Place, watcher: Watcher) {
     this.#script = script
     this.#order = order
     this.#parts = parts
-    this.#flow = new Flow(this, parts.clock)
     this.#place = place
     this.#watcher = watcher
-    this.#variables = new Map(Object.entries(order.environment))
-    this.endsOnFailure = shellOptions(order.argv.slice(1)).letters.get('e') ?? false
-    this.#hasOthers = order.image !== undefined || order.hasOtherVariables === true
-  }
-
-  get isToEnd(): boolean {
-    return !this.#order.isDaemon
+    this.#scope = {
+      variables: new Map(Object.entries(order.environment)),
+      hasOthers: order.image !== undefined || order.hasOtherVariables === true,
+      args: rest.length > 1 ? rest.slice(1) : order.argv.slice(0, 1),
+      functions: new Map(),
+      options: new Map(named),
+      traps: new Map(),
+      jobs: new Jobs(),
+      status: 0,
+    }
+    this.#process = {
+      clock: parts.clock,
+      asked: parts.asked,
+      isToEnd: !order.isDaemon,
+      calls: { open: 0 },
+      launch: (what, done) => this.#launch(what, done),
+      afterTraps: (then) => this.#afterTraps(then),
+      goesOn: () => this.#goesOn(),
+    }
   }
 
   begin(): void {
-    this.#flow.run(this.#script, 'last', ({ exit }) => this.#end(exit))
+    this.#flow().run(this.#script, 'last', ({ exit }) => this.#leave(exit))
   }
 
   signal(name: string): void {
-    if (this.#over) return
+    if (this.#state === 'over') return
     if (this.#successor) return this.#successor.signal(name)
-    if (this.#place.isInit && name !== 'KILL') return
+    if (name !== 'KILL' && this.#scope.traps.has(name)) return this.#catch(name)
+    if (name !== 'KILL' && this.#place.isInit) return
     this.#dies = name
+    if (name === 'KILL') return this.#end({ kind: 'killed', signal: name })
     for (const child of [...this.#children]) child.signal(name)
-    if (name === 'KILL' || this.#children.size === 0) this.#end({ kind: 'killed', signal: name })
+    if (this.#children.size === 0) this.#leave({ kind: 'killed', signal: name })
   }
 
-  run(words: readonly string[], manner: RunMode, done: Done): void {
-    const own = words.findIndex((word) => !/^[A-Za-z_]\w*=/.test(word))
-    for (const word of own < 0 ? words : words.slice(0, own)) this.#assign(word)
-    const [name = '', ...args] = own < 0 ? [] : words.slice(own).flatMap((word) => this.expanded(word))
-    switch (name) {
-      case '':
-        return done(SUCCEEDED)
-      case 'export':
-        for (const word of words.slice(own + 1)) if (word.includes('=')) this.#assign(word)
-        return done(SUCCEEDED)
-      case 'set':
-        this.endsOnFailure = shellOptions(args).letters.get('e') ?? this.endsOnFailure
-        return done(SUCCEEDED)
-      case 'exit':
-      case 'return':
-        return done({ exit: exited(Number(args[0] ?? 0) & 255), leaves: 'script' })
-      case 'break':
-        return done({ ...SUCCEEDED, leaves: 'loop' })
-      case 'continue':
-        return done({ ...SUCCEEDED, leaves: 'pass' })
-      case '[':
-      case '[[':
-      case 'test':
-        return done({ exit: tested(args) })
-      case 'exec':
-        if (args.length === 0) return done(SUCCEEDED)
-        return this.#launch(args, 'last', (result) => done({ ...result, leaves: 'script' }))
-      case '.':
-      case 'source':
-      case 'read':
-        this.#hasOthers = true
-        return done({ exit: guessed(0) })
-      case 'eval': {
-        this.#hasOthers = true
-        const script = parseScript(args.join(' '))
-        return script ? this.#flow.run(script, manner, done) : done(SUCCEEDED)
-      }
-      case 'wait':
-        if (this.#children.size === 0) return done(SUCCEEDED)
-        this.#waiting = () => done(SUCCEEDED)
-        return
-      default:
-        if (BUILT_IN.has(name)) return done(SUCCEEDED)
-        return this.#launch([name, ...args], manner, done)
-    }
+  #flow(process = this.#process): Flow {
+    return new Flow(new Shell(this.#scope, process), process.clock)
   }
 
-  expanded(word: string): readonly string[] {
-    return expanded(word, {
-      known: this.#variables,
-      others: this.#hasOthers,
-      outputOf: (script) => {
-        const node = parseScript(script)
-        return node && this.outputOf(node)?.lines
-      },
-    })
+  #goesOn(): boolean {
+    if (this.#dies !== undefined) this.#leave({ kind: 'killed', signal: this.#dies })
+    return this.#state === 'running'
   }
 
-  assign(variable: string, value: string): void {
-    this.#variables.set(variable, value)
+  /** The trap is run when the command has ended, which `wait` does at once. In a container nobody else is signalled. */
+  #catch(signal: string): void {
+    if (!this.#scope.traps.get(signal)) return
+    this.#caught.add(signal)
+    const interrupted = this.#scope.jobs.interrupt()
+    if (this.#order.image === undefined) for (const child of [...this.#children]) child.signal(signal)
+    interrupted?.(exited(codeOf({ kind: 'killed', signal })))
   }
 
-  outputOf(node: Node): Output | undefined {
-    return outputOf(node, { expanded: (word) => this.expanded(word), asked: this.#parts.asked })
+  #afterTraps(then: () => void): void {
+    const [signal] = this.#caught
+    if (signal === undefined) return then()
+    this.#caught.delete(signal)
+    const trap = this.#scope.traps.get(signal)
+    if (!trap) return this.#afterTraps(then)
+    this.#flow().run(trap, 'step', ({ exit, leaves }) =>
+      leaves === 'script' ? this.#leave(exit) : this.#afterTraps(then),
+    )
   }
 
-  goesOn(): boolean {
-    if (!this.#over && this.#dies !== undefined) this.#end({ kind: 'killed', signal: this.#dies })
-    return !this.#over
-  }
-
-  #assign(word: string): void {
-    const at = word.indexOf('=')
-    this.#variables.set(word.slice(0, at), this.expanded(word.slice(at + 1)).join(' '))
-  }
-
-  #launch(argv: readonly string[], manner: RunMode, done: Done): void {
-    const order: Order = {
-      ...this.#order,
-      argv,
-      environment: Object.fromEntries(this.#variables),
-      isDaemon: manner !== 'step' && this.#order.isDaemon,
-    }
+  #launch({ argv, environment, job, manner }: Launch, done: Done): void {
+    const order: Order = { ...this.#order, argv, environment, isDaemon: manner !== 'step' && this.#order.isDaemon }
+    const replaces = manner === 'last' && this.#scope.traps.size === 0
     let answered = false
+    let printed: string | undefined
     const watcher: Watcher = {
       answers: (how) => {
         answered = true
         this.#watcher.answers(how)
       },
+      prints: (line) => (printed = line),
       ended: (exit) => {
-        if (child) this.#children.delete(child)
-        if (this.#over) return
+        for (const running of [this.#children, job?.programs]) if (child) running?.delete(child)
+        if (this.#state === 'over') return
         if (answered) this.#watcher.answers(null)
-        done({ exit })
-        if (this.#children.size > 0) return
-        this.#waiting?.()
-        this.#waiting = undefined
+        if (job?.isKilled) job.ended(exit)
+        else done({ exit, printed })
       },
     }
-    const place = manner === 'last' ? this.#place : { ...placeOf(this.#place), isInit: false }
-    const child = this.#parts.launch(order, place, watcher)
+    const child = this.#parts.launch(order, replaces ? this.#place : besideInit(this.#place), watcher)
     if (!child) return done({ exit: exited(127, `${argv[0] ?? ''}: not found`) })
-    this.#children.add(child)
-    if (manner === 'last') this.#successor = child
+    for (const running of [this.#children, job?.programs]) running?.add(child)
+    if (replaces) this.#successor = child
     child.begin()
   }
 
+  /** Of a shell that a signal ends, only bash runs the trap. */
+  #leave(last: Exit): void {
+    if (this.#state !== 'running') return
+    this.#state = 'leaving'
+    const own = last.kind === 'killed' && !this.#successor ? exited(codeOf(last)) : last
+    const exit: Exit = this.#dies === undefined ? own : { kind: 'killed', signal: this.#dies }
+    if (this.#dies !== undefined && !this.#order.argv[0]?.endsWith('bash')) return this.#end(exit)
+    this.#flow({ ...this.#process, goesOn: () => this.#state !== 'over' }).leave(exit, (after) =>
+      this.#end(this.#dies === undefined ? after : exit),
+    )
+  }
+
   #end(exit: Exit): void {
-    if (this.#over) return
-    this.#over = true
+    if (this.#state === 'over') return
+    this.#state = 'over'
     for (const child of [...this.#children]) child.signal('KILL') // with the last process of a unit all that it left ends
-    const isKilled = this.#dies !== undefined && !this.#successor
-    this.#watcher.ended(isKilled ? { kind: 'killed', signal: this.#dies as string } : exit)
+    this.#watcher.ended(exit)
   }
 }
 
-const placeOf = (place: Place): Omit<Place, 'isInit'> => ({
+const besideInit = (place: Place): Place => ({
   hears: (port) => place.hears(port),
   listen: (port) => place.listen(port),
   leave: () => place.leave(),
+  isInit: false,
 })

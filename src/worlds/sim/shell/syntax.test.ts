@@ -12,6 +12,10 @@ describe('a script as a tree', () => {
     )
   })
 
+  test('a document is no part of the script', () => {
+    expect(parseScript("cat <<-'EOF' >/etc/a\n\tif (\n\tEOF\nb <<<c")).toEqual(parseScript('cat; b'))
+  })
+
   test('commands follow one another as their operators say', () => {
     expect(parseScript('a && b || c; d &\ne | f')).toEqual({
       kind: 'list',
@@ -51,6 +55,8 @@ describe('a script as a tree', () => {
     'for i in 1 2 3; do (a; b) || { c; }; done',
     '! a && until [ -n "$X" ]; do sleep 1; done',
     'a=`b "c"`; $a --flag=${x:-1}',
+    'case $1 in\n  (a|b) c; d;;\n  e) ;;\n  *) f\nesac',
+    'f() { a; }; function g { b; }; function h()\n(c)',
   ])('%s is understood', (script) => {
     expect(parseScript(script)).toBeDefined()
   })
@@ -58,12 +64,13 @@ describe('a script as a tree', () => {
   test.each([
     'a "b',
     'while true; do a',
-    'case $1 in a) b;; esac',
+    'case $1 in a) b;;',
     'a; )',
-    'cat <<EOF\na\nEOF',
+    'a;; b',
+    '[[ a',
     '',
     'if a; fi',
-    'f() { a; }',
+    'for ((i = 0; i < 3; i++)); do a; done',
   ])('%j is not', (script) => {
     expect(parseScript(script)).toBe(undefined)
   })

@@ -18,6 +18,13 @@ export type Node =
   | { readonly kind: 'loop'; readonly until: boolean; readonly condition: Node; readonly body: Node }
   | { readonly kind: 'for'; readonly variable: string; readonly words: readonly string[]; readonly body: Node }
   | { readonly kind: 'if'; readonly condition: Node; readonly then: Node; readonly otherwise: Node | undefined }
+  | { readonly kind: 'case'; readonly word: string; readonly branches: readonly Branch[] }
+  | { readonly kind: 'function'; readonly name: string; readonly body: Node }
+
+interface Branch {
+  readonly patterns: readonly string[]
+  readonly body: Node | undefined
+}
 
 export interface Link {
   readonly operator: ';' | '&&' | '||'
@@ -40,8 +47,9 @@ class NotUnderstood extends Error {
   readonly code = 'NOT_UNDERSTOOD'
 }
 
-const ENDS_OF_LIST: ReadonlySet<string> = new Set(['do', 'done', 'then', 'elif', 'else', 'fi', '}', ')'])
-const BEYOND: ReadonlySet<string> = new Set(['case', 'function', 'select', 'coproc'])
+const ENDS_OF_LIST: ReadonlySet<string> = new Set(['do', 'done', 'then', 'elif', 'else', 'fi', 'esac', ';;', '}', ')'])
+const BEYOND: ReadonlySet<string> = new Set(['select', 'coproc'])
+const WITHIN_TEST: Readonly<Record<string, string>> = { '&&': '-a', '||': '-o' }
 
 class Parser {
   readonly #tokens: readonly Token[]
@@ -58,11 +66,11 @@ class Parser {
   }
 
   #list(): Node {
-    while (this.#takes(';')) continue
+    this.#passLineEnds()
     const first = this.#chain()
     const rest: Link[] = []
     while (this.#takes(';')) {
-      while (this.#takes(';')) continue
+      this.#passLineEnds()
       if (this.#isAtEnd()) break
       rest.push({ operator: ';', node: this.#chain() })
     }
@@ -76,7 +84,7 @@ class Parser {
     for (;;) {
       const operator = this.#takes('&&') ? '&&' : this.#takes('||') ? '||' : undefined
       if (!operator) break
-      while (this.#takes(';')) continue // a line may end there
+      this.#passLineEnds()
       rest.push({ operator, node: this.#pipe() })
     }
     const node: Node = rest.length === 0 ? first : { kind: 'list', first, rest }
@@ -98,16 +106,51 @@ class Parser {
     if (this.#takes('until', 'word')) return this.#loop(true)
     if (this.#takes('for', 'word')) return this.#for()
     if (this.#takes('if', 'word')) return this.#if()
+    if (this.#takes('case', 'word')) return this.#case()
+    if (
+      this.#takes('function', 'word') ||
+      (this.#tokens[this.#at + 1]?.text === '(' && this.#tokens[this.#at + 2]?.text === ')')
+    )
+      return this.#function()
+    if (this.#takes('[[', 'word')) return this.#test()
     if (this.#takes('{', 'word')) return this.#group('}', 'word')
     if (this.#takes('(')) return { kind: 'subshell', node: this.#group(')', 'operator') }
-    const words: string[] = []
-    for (let token = this.#peek(); token?.kind === 'word'; token = this.#peek()) {
-      if (words.length === 0 && (BEYOND.has(token.text) || ENDS_OF_LIST.has(token.text))) throw new NotUnderstood()
-      words.push(token.text)
-      this.#at++
+    if (this.#isAtEnd() || BEYOND.has(this.#peek()?.text ?? '')) throw new NotUnderstood()
+    return { kind: 'command', words: [this.#word(), ...this.#words()] }
+  }
+
+  /** Between `[[` and `]]` operators are the test's, and a variable that is empty is a word all the same. */
+  #test(): Node {
+    const words = ['[[']
+    while (!this.#takes(']]', 'word')) {
+      const token = this.#tokens[this.#at++]
+      if (!token) throw new NotUnderstood()
+      words.push(token.kind === 'word' ? `""${token.text}` : (WITHIN_TEST[token.text] ?? '=~'))
     }
-    if (words.length === 0) throw new NotUnderstood()
     return { kind: 'command', words }
+  }
+
+  #function(): Node {
+    const name = this.#word()
+    if (this.#takes('(')) this.#needs(')', 'operator')
+    this.#passLineEnds()
+    return { kind: 'function', name, body: this.#command() }
+  }
+
+  #case(): Node {
+    const word = this.#word()
+    this.#needs('in', 'word')
+    const branches: Branch[] = []
+    for (this.#passLineEnds(); !this.#takes('esac', 'word'); this.#passLineEnds()) {
+      this.#takes('(')
+      const patterns = [this.#word()]
+      while (this.#takes('|')) patterns.push(this.#word())
+      this.#needs(')', 'operator')
+      this.#passLineEnds()
+      branches.push({ patterns, body: this.#isAtEnd() ? undefined : this.#list() })
+      this.#takes(';;')
+    }
+    return { kind: 'case', word, branches }
   }
 
   #group(end: string, kind: Token['kind']): Node {
@@ -122,15 +165,9 @@ class Parser {
   }
 
   #for(): Node {
-    const variable = this.#peek()?.text ?? ''
-    this.#at++
-    this.#needs('in', 'word')
-    const words: string[] = []
-    for (let token = this.#peek(); token?.kind === 'word'; token = this.#peek()) {
-      words.push(token.text)
-      this.#at++
-    }
-    this.#needs(';', 'operator')
+    const variable = this.#word()
+    const words = this.#takes('in', 'word') ? this.#words() : ['"$@"']
+    this.#passLineEnds()
     return { kind: 'for', variable, words, body: this.#body() }
   }
 
@@ -147,6 +184,22 @@ class Parser {
     const otherwise = this.#takes('else', 'word') ? this.#list() : undefined
     this.#needs('fi', 'word')
     return { kind: 'if', condition, then, otherwise }
+  }
+
+  #word(): string {
+    const token = this.#tokens[this.#at++]
+    if (token?.kind !== 'word') throw new NotUnderstood()
+    return token.text
+  }
+
+  #words(): readonly string[] {
+    const words: string[] = []
+    while (this.#peek()?.kind === 'word') words.push(this.#word())
+    return words
+  }
+
+  #passLineEnds(): void {
+    while (this.#takes(';')) continue
   }
 
   #peek(): Token | undefined {

@@ -8,20 +8,23 @@ export interface Token {
   readonly text: string
 }
 
-/** Undefined where a quote or a bracket is not closed, or a document follows (`<<`). */
+/** Undefined where a quote or a bracket is not closed. */
 export function tokensOf(script: string): readonly Token[] | undefined {
   const tokens: Token[] = []
   let rest = script
+  /** The lines that end the documents which begin after this line: `<<EOF`. */
+  const ends: string[] = []
   while (rest !== '') {
     const [blank] = /^(?:[ \t\r]|\\\n|#.*)+/.exec(rest) ?? ['']
     if (blank !== '') {
       rest = rest.slice(blank.length)
       continue
     }
-    const redirection = /^(?:\d*|&)(?:>>|>&|<&|>\||<>|>|<(?![<(]))[ \t]*/.exec(rest)?.[0]
+    const redirection = /^(?:\d*|&)(?:<<[<-]?|>>|>&|<&|>\||<>|>|<(?!\())[ \t]*/.exec(rest)?.[0]
     if (redirection !== undefined) {
       const target = wordAt(rest.slice(redirection.length))
       if (target === undefined) return undefined
+      if (/(?<!<)<<(?!<)/.test(redirection)) ends.push(target.replace(/['"\\]/g, ''))
       rest = rest.slice(redirection.length + target.length)
       continue
     }
@@ -29,6 +32,7 @@ export function tokensOf(script: string): readonly Token[] | undefined {
     if (operator !== undefined) {
       tokens.push({ kind: 'operator', text: operator === '\n' ? ';' : operator })
       rest = rest.slice(operator.length)
+      if (operator === '\n') rest = ends.splice(0).reduce(afterDocument, rest)
       continue
     }
     const word = wordAt(rest)
@@ -37,6 +41,12 @@ export function tokensOf(script: string): readonly Token[] | undefined {
     rest = rest.slice(word.length)
   }
   return tokens
+}
+
+function afterDocument(text: string, end: string): string {
+  const lines = text.split('\n')
+  const last = lines.findIndex((line) => line.trim() === end)
+  return last < 0 ? '' : lines.slice(last + 1).join('\n')
 }
 
 const ENDS_WORD = /[\s;|&()<>]/

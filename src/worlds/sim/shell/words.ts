@@ -1,11 +1,11 @@
 // What the words of a script expand to when it runs. The output of most commands is not known, nor are variables from elsewhere:
 // such a part is left as it is written, since on a real machine it is rarely empty.
 
-import { sumOf } from './output.ts'
+import { numbersOf, sumOf } from './output.ts'
 import { partEnd } from './tokens.ts'
 
 export interface Variables {
-  readonly known: ReadonlyMap<string, string>
+  readonly known: Pick<ReadonlyMap<string, string>, 'get'>
   /** There may be others, from a file that was read or from an image. */
   readonly others: boolean
   /** What a script prints; undefined: that is not known. */
@@ -17,6 +17,9 @@ const INHERITED = /^(?:HOME|HOSTNAME|LANG|LOGNAME|PATH|PWD|SHELL|USER)$/
 
 /** The arguments that a word stands for: none, or several, where a variable stands in it without quotes. */
 export function expanded(word: string, variables: Variables): readonly string[] {
+  const [, from, to] = /^\{(\d+)\.\.(\d+)\}$/.exec(word) ?? []
+  const numbers = from === undefined ? undefined : numbersOf(Number(from), Number(to))
+  if (numbers) return numbers
   let fields: string[] = []
   let isThere = false
   const add = (text: string): void => void (fields = [...fields.slice(0, -1), (fields.at(-1) ?? '') + text])
@@ -39,6 +42,20 @@ export function expanded(word: string, variables: Variables): readonly string[] 
   return isThere ? fields : []
 }
 
+/** The scripts that stand in a word for what they print: in `$(…)`, or between backticks. */
+export function substitutionsIn(word: string): readonly string[] {
+  const scripts: string[] = []
+  let isQuoted = false
+  for (let i = 0; i < word.length;) {
+    if (word[i] === '"') isQuoted = !isQuoted
+    const end = word[i] === '"' || (isQuoted && word[i] === "'") ? i + 1 : (partEnd(word, i) ?? word.length)
+    if (word[i] === '`') scripts.push(word.slice(i + 1, end - 1))
+    else if (word.startsWith('$(', i) && word[i + 2] !== '(') scripts.push(word.slice(i + 2, end - 1))
+    i = end
+  }
+  return scripts
+}
+
 /** The output of a command is not known, and counts as one word. */
 const fieldsOf = (text: string): readonly string[] => (/\$\(|`/.test(text) ? [text] : text.trim().split(/\s+/))
 
@@ -47,16 +64,17 @@ interface Value {
   readonly end: number
 }
 
-const VARIABLE = /\$(?:([A-Za-z_]\w*|\?)|\{([A-Za-z_]\w*)(?::?[-=]([^}]*))?\})/y
+const VARIABLE = /\$(?:([A-Za-z_]\w*|[\d?!#@*])|\{(\w+|[?!#@*])(?:(:?)[-=]([^}]*))?\})/y
 
 /** The value of the variable, the command or the sum at `i`; undefined where there is none, or its value is not known. */
 function valueOf(text: string, i: number, variables: Variables): Value | undefined {
   if (text[i] === '`' || text.startsWith('$(', i)) return substituted(text, i, variables)
   VARIABLE.lastIndex = i
-  const [all = '', plain, braced, otherwise] = VARIABLE.exec(text) ?? []
+  const [all = '', plain, braced, alsoIfEmpty, otherwise] = VARIABLE.exec(text) ?? []
   if (all === '') return undefined
   const name = plain ?? braced ?? ''
-  const value = variables.known.get(name) ?? otherwise
+  const own = variables.known.get(name)
+  const value = own === '' && alsoIfEmpty ? otherwise : (own ?? otherwise)
   if (value === undefined && (variables.others || INHERITED.test(name))) return undefined
   return { text: value ?? '', end: i + all.length }
 }
@@ -69,7 +87,7 @@ function substituted(text: string, i: number, variables: Variables): Value | und
         inner
           .slice(1, -1)
           .replace(
-            /\$?\{?([A-Za-z_]\w*)\}?/g,
+            /\$?\{?([A-Za-z_]\w*|(?<=\$)[\d?#])\}?/g,
             (_, name: string) => variables.known.get(name) ?? (variables.others ? '?' : '0'),
           ),
       )

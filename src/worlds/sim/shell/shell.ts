@@ -1,0 +1,194 @@
+// The commands of a script, one by one: their words are expanded, and what they name is a function, built in, or a program.
+//
+// Source: POSIX.1-2017, XCU 2.9.1, "Simple Commands".
+
+import type { Exit } from '../../../fleet/manager/processes.ts'
+import type { Clock } from '../power-timers.ts'
+import { exited, guessed, type Output } from '../programs/running.ts'
+import { BUILT_INS } from './built-ins.ts'
+import { type Commands, type Done, Flow, type RunMode, SUCCEEDED } from './flow.ts'
+import { isIdle, isIdleLoop } from './idle-loop.ts'
+import type { Job } from './jobs.ts'
+import { outputOf } from './output.ts'
+import { copyOf, parameterOf, type Scope } from './scope.ts'
+import { type Node, parseScript } from './syntax.ts'
+import { expanded, substitutionsIn } from './words.ts'
+
+/** A program that a script runs. */
+export interface Launch {
+  readonly argv: readonly string[]
+  readonly environment: Readonly<Record<string, string>>
+  readonly manner: RunMode
+  readonly job: Job | undefined
+}
+
+/** What a shell and its subshells have in common: shell-run.ts. */
+export interface ShellProcess {
+  readonly clock: Clock
+  readonly isToEnd: boolean
+  /** Of functions, that have not returned. */
+  readonly calls: { open: number }
+  /** What a command line of `docker` prints; undefined: that is not known. */
+  readonly asked: (argv: readonly string[]) => Output | undefined
+  readonly launch: (what: Launch, done: Done) => void
+  /** Runs the traps of the signals that have come, which may end the script. */
+  readonly afterTraps: (then: () => void) => void
+  readonly goesOn: () => boolean
+}
+
+const ASSIGNMENT = /^([A-Za-z_]\w*)=(.*)$/s
+const DECLARES = /^(?:declare|export|local|readonly|typeset)$/
+
+/** So many functions may call each other, as in dash. */
+const MOST_CALLS = 1_000
+const CALL_MS = 1
+
+export class Shell implements Commands {
+  readonly scope: Scope
+  readonly #process: ShellProcess
+  /** Undefined: it is the shell itself. */
+  readonly #within: { readonly job: Job | undefined } | undefined
+  /** What the commands in the words of the current one have printed, by their script. */
+  readonly #printed = new Map<string, readonly string[]>()
+
+  constructor(scope: Scope, process: ShellProcess, within?: { readonly job: Job | undefined }) {
+    this.scope = scope
+    this.#process = process
+    this.#within = within
+  }
+
+  get isToEnd(): boolean {
+    return this.#process.isToEnd
+  }
+
+  goesOn(): boolean {
+    return this.#process.goesOn() && !this.#within?.job?.isKilled
+  }
+
+  subshell(job = this.#within?.job): Shell {
+    return new Shell(copyOf(this.scope), this.#process, { job })
+  }
+
+  inBackground(run: (shell: Commands, done: Done) => void): void {
+    const job = this.scope.jobs.add()
+    run(this.subshell(job), ({ exit }) => job.ended(exit))
+    this.scope.lastJob = job.id
+  }
+
+  /** A trap is run between two commands, so they have to be there. */
+  isIdleLoop(node: Node): boolean {
+    return [...this.scope.traps.keys()].every((name) => name === 'EXIT') && isIdleLoop(node, this.scope.functions)
+  }
+
+  expanded(word: string): readonly string[] {
+    if (/^"\$(?:@|\{@\})"$/.test(word)) return this.scope.args.slice(1)
+    return expanded(word, {
+      known: { get: (name) => parameterOf(this.scope, name) },
+      others: this.scope.hasOthers,
+      outputOf: (script) => {
+        const node = parseScript(script)
+        return this.#printed.get(script) ?? (node && this.outputOf(node)?.lines)
+      },
+    })
+  }
+
+  outputOf(node: Node): Output | undefined {
+    const pipefail = this.scope.options.get('pipefail') === true
+    return outputOf(node, { expanded: (word) => this.expanded(word), asked: this.#process.asked, pipefail })
+  }
+
+  run(words: readonly string[], manner: RunMode, flow: Flow, done: Done): void {
+    this.#afterTraps(() =>
+      this.#substitute(words.flatMap(substitutionsIn), exited(0), (exit) => {
+        const own = words.findIndex((word) => !ASSIGNMENT.test(word))
+        const onlyAssigns = own < 0 || DECLARES.test(words[own] as string)
+        if (onlyAssigns) for (const word of words) this.#assign(word, this.scope.variables)
+        const argv = onlyAssigns ? [] : words.slice(own).flatMap((word) => this.expanded(word))
+        const environment = new Map(this.scope.variables)
+        for (const word of words.slice(0, Math.max(0, own))) this.#assign(word, environment)
+        this.#printed.clear()
+        if (argv.length === 0) return done(own < 0 ? { exit } : SUCCEEDED)
+        this.#command(
+          { argv, environment: Object.fromEntries(environment), manner, job: this.#within?.job },
+          flow,
+          done,
+        )
+      }),
+    )
+  }
+
+  #command(what: Launch, flow: Flow, done: Done): void {
+    const [name = '', ...args] = what.argv
+    const body = this.scope.functions.get(name)
+    if (body) return this.#call(body, args, what.manner, flow, done)
+    const builtIn = Object.hasOwn(BUILT_INS, name) ? BUILT_INS[name] : undefined
+    if (builtIn) return done(builtIn(this.scope, args) ?? SUCCEEDED)
+    const ended: Done = (result) => this.#afterTraps(() => done(result))
+    switch (name) {
+      case 'command':
+        if (!args[0] || args[0].startsWith('-')) return done({ exit: guessed(0) }) // asks whether there is one
+        return this.#process.launch({ ...what, argv: args }, ended)
+      case 'exec':
+        if (args.length === 0) return done(SUCCEEDED)
+        this.scope.traps.clear()
+        return this.#process.launch({ ...what, argv: args, manner: this.#within ? what.manner : 'last' }, (result) =>
+          done({ ...result, leaves: 'script' }),
+        )
+      case 'eval': {
+        this.scope.hasOthers = true
+        const script = parseScript(args.join(' '))
+        return script ? this.#deeper(script, what.manner, flow, done) : done(SUCCEEDED)
+      }
+      case 'wait':
+        return this.scope.jobs.wait(args, (exit) => ended({ exit }))
+      default:
+        return this.#process.launch(what, ended)
+    }
+  }
+
+  /** Runs the commands that stand in words, where they do more than print. @param then gets how the last has ended */
+  #substitute([script, ...rest]: readonly string[], last: Exit, then: (exit: Exit) => void): void {
+    if (script === undefined) return then(last)
+    const node = parseScript(script)
+    const known = node && this.outputOf(node)
+    if (known) return this.#substitute(rest, exited(known.code), then)
+    if (!node || isIdle(node, this.scope.functions)) return this.#substitute(rest, guessed(0), then)
+    new Flow(this, this.#process.clock).apart(this.subshell(), node, 'step', ({ exit, printed }) => {
+      if (printed !== undefined && node.kind === 'command') this.#printed.set(script, [printed])
+      if (this.goesOn()) this.#substitute(rest, exit, then)
+    })
+  }
+
+  #call(body: Node, args: readonly string[], manner: RunMode, flow: Flow, done: Done): void {
+    const before = this.scope.args
+    this.scope.args = [...before.slice(0, 1), ...args]
+    this.#deeper(body, manner, flow, (result) => {
+      this.scope.args = before
+      done(result.leaves === 'function' ? { exit: result.exit } : result)
+    })
+  }
+
+  /** By way of the clock, there and back, so that a script that calls itself does not fill our own stack. */
+  #deeper(node: Node, manner: RunMode, flow: Flow, done: Done): void {
+    const { calls, clock } = this.#process
+    if (calls.open === MOST_CALLS)
+      return done({ exit: exited(2, 'functions call each other without end'), leaves: 'script' })
+    calls.open++
+    clock.after(CALL_MS, () =>
+      flow.run(node, manner, (result) => {
+        calls.open--
+        clock.after(0, () => done(result))
+      }),
+    )
+  }
+
+  #assign(word: string, into: Map<string, string>): void {
+    const [, name, value = ''] = ASSIGNMENT.exec(word) ?? []
+    if (name !== undefined) into.set(name, this.expanded(value).join(' '))
+  }
+
+  #afterTraps(then: () => void): void {
+    if (this.#within?.job) then()
+    else this.#process.afterTraps(then)
+  }
+}
