@@ -36,7 +36,7 @@ const BEGINS_WITH: Readonly<Record<string, Is>> = {
   'reboot-limit': kind('reboot.started'),
   'reboot-holds-lock': kind('reboot.started'),
   'reboot-in-window': kind('reboot.started'),
-  'taken-in-window': kind('lock.granted'),
+  'taken-in-window': kind('lock.granted', 'lock.attempt'),
   'off-means-off': kind('machine.configured', 'boot.good', 'reboot.started'),
   'configured-as-asked': kind('machine.configured'),
   'lock-held-through-boot': released,

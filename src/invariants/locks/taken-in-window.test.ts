@@ -3,8 +3,8 @@ import { about } from '../updates/update-story-fixture.ts'
 import { LockStory } from './lock-story-fixture.ts'
 
 /** The window of m0 closes a second after the run began. */
-function closing(): LockStory {
-  const story = new LockStory(3)
+function closing(strategy?: 'fleetlock'): LockStory {
+  const story = new LockStory(3, strategy)
   const machines = story.setting.topology.machines.map((spec) => ({ ...spec, window: { start: '0:00', length: '1s' } }))
   story.setting = { ...story.setting, topology: { machines }, startsAt: '2026-01-05T00:00:00Z' }
   return story
@@ -20,6 +20,13 @@ test('it reads and then writes: what took two calls may have begun in time, and 
   const { callTimeoutMs } = closing().setting.tuning
   expect(granted(closing().wait(1_000 + 2 * callTimeoutMs - 100)).kind).toBe('holds')
   expect(granted(closing().wait(1_000 + 2 * callTimeoutMs + 100)).kind).toBe('violated')
+})
+
+test('what a FleetLock server takes for it was asked for a few calls earlier at the most', () => {
+  const taken = (story: LockStory) => about(story.acquire('m0').judged(), 'taken-in-window')
+  const { callTimeoutMs } = closing().setting.tuning
+  expect(taken(closing('fleetlock').wait(1_000 + 7 * callTimeoutMs - 100)).kind).toBe('holds')
+  expect(taken(closing('fleetlock').wait(1_000 + 7 * callTimeoutMs + 100)).kind).toBe('violated')
 })
 
 test('a machine that stood still since it asked cannot know better', () => {

@@ -1,11 +1,13 @@
 import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
-import { machineOf } from '../../machine/topology.ts'
+import type { Event, MachineId } from '../../history/event.ts'
+import { FLEETLOCK_HOST, machineOf } from '../../machine/topology.ts'
 import { hasHours } from '../../machine/window.ts'
 import { isCalm } from '../history/calm.ts'
 import { clock } from '../history/clock.ts'
 import { stoodStill } from '../history/stood-still.ts'
 import { configurationsOf, inForce } from '../history/configurations.ts'
 import { eventsOf } from '../history/kinds.ts'
+import { toldBy } from '../history/told-by.ts'
 import type { View } from '../history/view.ts'
 import { both, type Counted, each, type Invariant } from '../invariant.ts'
 import { slotsOf } from './slots.ts'
@@ -20,20 +22,42 @@ export const takenInWindow: Invariant = {
   judge: (view) => both(taken(view), () => givenBack(view)),
 }
 
+interface Grant {
+  readonly event: Event
+  readonly holder: MachineId
+  /** The machine looked at its window so many calls earlier at the most, unless one of these stood still. */
+  readonly calls: number
+  readonly through: readonly string[]
+}
+
+/** Whoever takes it reads and then writes. A FleetLock server gets the request first, and may be at an earlier one of the machine. */
+const grantsOf = (view: View): readonly Grant[] => [
+  ...eventsOf(view, 'lock.granted').map((event) => ({
+    event,
+    holder: event.holder,
+    calls: 2,
+    through: [event.holder],
+  })),
+  ...view.attempts.flatMap(({ begun: event, ended }) =>
+    event.operation === 'acquire' && ended?.outcome === 'ok' && toldBy(event) === FLEETLOCK_HOST
+      ? [{ event, holder: event.holder, calls: 7, through: [event.holder, FLEETLOCK_HOST] }]
+      : [],
+  ),
+]
+
 function taken(view: View): Counted {
   const specs = new Map(view.topology.machines.map((spec) => [spec.id, spec]))
-  const windowed = eventsOf(view, 'lock.granted').flatMap((event) => {
-    const spec = specs.get(event.holder)
-    const hours = spec && inForce(view, spec, event.at)
-    return spec && hours && hasHours(hours) ? [{ event, spec, hours }] : []
+  const windowed = grantsOf(view).flatMap((grant) => {
+    const spec = specs.get(grant.holder)
+    const hours = spec && inForce(view, spec, grant.event.at)
+    return spec && hours && hasHours(hours) ? [{ ...grant, spec, hours }] : []
   })
-  return each(windowed, ({ event, spec, hours }) => {
-    // whoever takes it reads and then writes: it began two calls earlier at the most, unless it stood still
-    const earlierMs = 2 * view.tuning.callTimeoutMs + CLOCK_SLACK_MS
-    if (stoodStill(view, spec.id, event.at - earlierMs, event.at)) return undefined
+  return each(windowed, ({ event, calls, through, spec, hours }) => {
+    const earlierMs = calls * view.tuning.callTimeoutMs + CLOCK_SLACK_MS
+    if (through.some((host) => stoodStill(view, host, event.at - earlierMs, event.at))) return undefined
     if (mayHaveBeenOpen(view, spec, event.at, earlierMs)) return undefined
     return {
-      says: `${event.holder} took the lock ${outsideOf(view, spec.id, event.at, hours)}.`,
+      says: `${spec.id} took the lock ${outsideOf(view, spec.id, event.at, hours)}.`,
       at: event.at,
       events: [event.id],
     }
