@@ -19,7 +19,7 @@ const events: readonly Event[] = [
 const judgement = (broken: Readonly<Record<string, readonly string[]>>): Judgement => ({
   ...{ verdict: 'violated', assumptions: [], goals: [] },
   invariants: Object.entries(broken).map(([id, named]) => ({
-    ...{ id, promise: '', nature: 'safety' },
+    ...{ id, promise: '', nature: id === 'fleet-settles' ? 'liveness' : 'safety' },
     verdict: { kind: 'violated', violation: { says: id, at: 0, events: named } },
   })),
 })
@@ -33,6 +33,13 @@ test('is the cause, whatever came of it, and on however many machines', () => {
   expect(printOf({ 'reboot-limit': ['m0.1/4'] })).toBe('reboot-limit: boot.good')
   expect(printOf({ 'off-means-off': [], 'locks-drain': ['m0.1/4'] }, 'locks-drain')).toBe(drains)
   expect(printOf({})).toBeUndefined()
+})
+
+test('what never comes about is one bug, since whatever event, and whoever waits for it', () => {
+  expect(printOf({ 'fleet-settles': ['m0.1/4'] })).toBe('fleet-settles')
+  expect(printOf({ 'machines-come-up': ['m0.1/4'], 'updates-arrive': [], 'fleet-settles': ['one'] })).toBe(
+    'fleet-settles',
+  )
 })
 
 test('crashes are told apart by where they were', () => {

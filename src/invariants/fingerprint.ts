@@ -7,14 +7,18 @@ import type { InvariantVerdict, Judgement } from './verdict.ts'
 import { etcdQuorum } from './locks/etcd-quorum.ts'
 import { neverAllRebooting } from './locks/never-all-rebooting.ts'
 import { rebootLimit } from './locks/reboot-limit.ts'
+import { machinesComeUp } from './machines-come-up.ts'
+import { updatesArrive } from './updates/updates-arrive.ts'
 
-/** What comes of it when another promise breaks. Which of them do depends on how large the cluster is. */
-const CONSEQUENCES = new Set([neverAllRebooting, etcdQuorum, rebootLimit].map(({ id }) => id))
+/** What comes of it when another promise breaks. Which of them do depends on how large the cluster is, and on who waits for whom. */
+const CONSEQUENCES = new Set(
+  [neverAllRebooting, etcdQuorum, rebootLimit, machinesComeUp, updatesArrive].map(({ id }) => id),
+)
 
 export interface Cause {
   /** Of the promises that are broken the one that is nearest to the cause. */
   readonly invariant: string
-  /** `locks-drain: store.put` */
+  /** `reboot-holds-lock: reboot.started, store.put` */
   readonly fingerprint: string
 }
 
@@ -28,8 +32,9 @@ export function causeOf({ invariants }: Judgement, events: readonly Event[], inv
   return cause && { invariant: cause.id, fingerprint: [cause.id, ...evidence(cause, events)].join(': ') }
 }
 
-function evidence({ verdict }: InvariantVerdict, events: readonly Event[]): readonly string[] {
-  if (verdict.kind !== 'violated') return []
+/** Where something has not come about, the events only say since when: they are the fault's, and not the bug's. */
+function evidence({ nature, verdict }: InvariantVerdict, events: readonly Event[]): readonly string[] {
+  if (verdict.kind !== 'violated' || nature === 'liveness') return []
   const named = new Set(verdict.violation.events)
   const kinds = new Set(events.flatMap((event) => (named.has(event.id) ? [kindOf(event)] : [])))
   return kinds.size === 0 ? [] : [[...kinds].toSorted().join(', ')]

@@ -12,6 +12,6 @@ export const otherFinds = ({ hunt }: RunResult): readonly Find[] =>
 export const findWords = ({ steps, times }: Find): string =>
   `${count(steps, 'step')}, seen in ${count(times, 'schedule')}`
 
-/** `This hunt found 3 bugs. The one that matters most is shown here.` */
+/** `This hunt found 3 bugs, which may have one cause. The one that matters most is shown here.` */
 export const findsWords = ({ hunt }: RunResult): string =>
-  `This hunt found ${count(hunt?.finds?.length ?? 0, 'bug')}. The one that matters most is shown here. The others:`
+  `This hunt found ${count(hunt?.finds?.length ?? 0, 'bug')}, which may have one cause. The one that matters most is shown here. The others:`
