@@ -3,6 +3,11 @@
 import { expect } from '@jest/globals'
 import { type CommandBench, promise } from './bench.ts'
 
+const WRONG_VALUES = [
+  ...['--stop-timeout 5s', '--health-interval 5', '-m 1x', '--cpus two', '--pids-limit many', '--add-host db'],
+  ...['-w here', '-v /srv:srv', '-v /srv:/srv:rx', '-v /srv:', '-p 80:80/http'],
+]
+
 export function clientPromises(bench: () => CommandBench): void {
   promise('a client hands SIGTERM on to its container', bench, async (on) => {
     const client = await on.docker('run --rm --init --name web IMAGE sleep 100')
@@ -48,6 +53,10 @@ export function clientPromises(bench: () => CommandBench): void {
       '125 run -p 80:x IMAGE true',
       '125 run --rm --restart=always IMAGE true',
     )
+    await on.all('0 run --rm --stop-timeout 5 --health-cmd true --health-interval 1m30s -v a1:/a:ro,nocopy IMAGE true')
+    await on.all('0 create --rm -m 0.5GB --shm-size 1024 --cpus .5 --add-host db:192.0.2.1 IMAGE true')
+    for (const wrong of WRONG_VALUES) await on.all(`125 run --rm ${wrong} IMAGE true`)
+    await on.all('125 stop -t 5s web', '125 rm --no-such-flag web')
     await on.all('125 run --rm nginx: true', '125 run --rm /nginx true', '125 run --rm Nginx true', '1 pull a:b:c')
     await on.all('0 create --name web IMAGE true', '1 logs web > /dev/null', '1 pull IMAGE && echo')
     await on.all('1 run -it IMAGE true', '0 run --rm -t IMAGE true')

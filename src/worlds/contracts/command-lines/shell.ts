@@ -47,6 +47,11 @@ const SCRIPTS: readonly (readonly [script: string, code: number])[] = [
   // what it sets, and for how long
   ['A=1; (A=2); A=3 true; echo | A=4; exit $A', 1],
   ['A=1; unset A; B=; exit ${A:-2}${B:-3}', 23],
+  [
+    'A=web@1.x.service; B=${A%.service}; : ${C:=4}; [ $B = web@1.x -a ${A%%.*} = web@1 -a ${A##*.} = service ] && exit $C',
+    4,
+  ],
+  ['exit $((1 + 2 * 3 - 7 % 4 + 9 / 2))', 8],
   ["sh -c 'shift; exit $1$#' name 1 2 3", 22],
   ['set -- "a b" c; n=0; for each in "$@"; do n=$((n+1)); done; exit $n', 2],
   ['if (exit 5); then :; else exit; fi', 5],
@@ -83,6 +88,9 @@ const QUESTIONS: readonly (readonly [script: string, code: number])[] = [
   ['docker ps --no-such-flag || docker images -z', 125],
   ['ID=$(docker run -d IMAGE sleep 100) && docker exec $ID true && docker rm -f $ID && docker inspect $ID', 1],
   ['docker start -a "$(docker create --rm IMAGE false)"', 1],
+  ['docker run -d --name job IMAGE false; A=$(docker wait job); docker rm job; exit $((A + 1))', 2],
+  ["docker ps -a | awk '{print $NF}' | grep -E '^(we|ol)$' || docker ps -a | grep 'Exited (2)'", 1],
+  ["docker inspect $(docker ps -a | grep 'Exited (1)' | cut -d' ' -f1 | grep .)", 0],
   ['A=$(docker run --rm IMAGE false) || exit 7', 7],
   [
     'docker create --name=a1 IMAGE true; docker ps -aq -f name=a1 | while read id; do docker rm $id; done; docker rm a1',

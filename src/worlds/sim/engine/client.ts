@@ -106,9 +106,9 @@ export class DockerClient implements Running {
     this.#hasGuessed = true
   }
 
-  /** Ends well, and prints the id of what it has made. */
-  endWith({ id }: Container): void {
-    this.#watcher.prints?.(id)
+  /** Ends well, having printed this. */
+  endWith(line: string): void {
+    this.#watcher.prints?.(line)
     this.end(0)
   }
 

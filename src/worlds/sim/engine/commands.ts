@@ -68,8 +68,9 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     const [name] = atLeastOne(args)
     const container = client.find(name)
     if (!container) return finish(client, `No such container: ${name}`)
-    if (container.state !== 'running') return client.end(0)
-    container.watchers.add({ answers: () => {}, ended: () => client.end(0) })
+    const ended = (): void => client.endWith(`${container.exitCode}`)
+    if (container.state !== 'running') return ended()
+    container.watchers.add({ answers: () => {}, ended })
   },
   attach: (client, args) => {
     const name = exactlyOne('attach', flagsOf('attach', args).rest)

@@ -2,7 +2,8 @@
 //
 // Source: docker's own `--help`; github.com/spf13/pflag.
 
-import { isVariable } from '../programs/unknown.ts'
+import { isUnknown, isVariable } from '../programs/unknown.ts'
+import { expectedOf } from './flag-values.ts'
 
 export interface FlagSet {
   /** By their long names; those with a value, and those without. */
@@ -23,9 +24,9 @@ export interface ParsedFlags {
 export class FlagsInvalid extends Error {
   readonly code = 'FLAGS_INVALID'
 
-  /** Not of an argument or a value: the client has another exit code for that. */
+  /** Not of an argument: the client has another exit code for that. */
   get isOfFlag(): boolean {
-    return /^(?:unknown (?:shorthand )?flag|flag needs)/.test(this.message)
+    return /^(?:unknown (?:shorthand )?flag|flag needs|invalid argument)/.test(this.message)
   }
 }
 
@@ -44,6 +45,8 @@ export function parseFlags(args: readonly string[], flags: FlagSet): ParsedFlags
     if (!flags.values.has(name)) throw new FlagsInvalid(`unknown flag: ${shown}`)
     const given = value ?? left.shift()
     if (given === undefined) throw new FlagsInvalid(`flag needs an argument: ${shown}`)
+    const expected = isUnknown(given) ? undefined : expectedOf(name, given)
+    if (expected) throw new FlagsInvalid(`invalid argument "${given}" for "${shown}" flag: expected ${expected}`)
     values.set(name, [...(values.get(name) ?? []), given])
   }
   for (let arg = left.shift(); arg !== undefined; arg = left.shift()) {

@@ -22,6 +22,7 @@ export function parsePublish(text: string): readonly Publish[] {
   const parts = /^(?:(?:(\[[^\]]*\]|.*):)?([^:]*):)?([^:]*)$/s.exec(mapping)
   const [, address = '', outside = '', inside = ''] = parts ?? []
   if (address.includes(':') && !address.startsWith('[')) throw new FlagsInvalid(`invalid IP address: ${address}`)
+  if (!/^(?:tcp|udp|sctp|)$/i.test(protocol) && !isUnknown(text)) throw new FlagsInvalid(`invalid proto: ${protocol}`)
   if (isUnknown(inside)) return []
   const to = range('containerPort', inside)
   const from = outside === '' || isUnknown(outside) ? undefined : range('hostPort', outside)

@@ -23,14 +23,14 @@ export function run(client: DockerClient, args: readonly string[]): void {
         const end = (): void => client.end(code, `docker: ${SAYS}${problem}`)
         return container.made.removes ? engine.remove(container, true, end) : end()
       }
-      if (request.isDetached) client.endWith(container)
+      if (request.isDetached) client.endWith(container.id)
       else if (!client.isOver) client.follow(container)
     })
   })
 }
 
 export const create = (client: DockerClient, args: readonly string[]): void =>
-  make(client, runRequest(args, client.order), SAYS, 1, (container) => client.endWith(container))
+  make(client, runRequest(args, client.order), SAYS, 1, ({ id }) => client.endWith(id))
 
 /** Makes a container, and fetches its image before that where the machine has it not. */
 function make(

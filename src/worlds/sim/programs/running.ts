@@ -15,7 +15,7 @@ export interface Running {
 export interface Watcher {
   ended(exit: Exit): void
   answers(how: Answering): void
-  /** All that it prints, where that is known: the id of a container that it has made. */
+  /** All that it prints, where that is known: the id of a container that it has made, or the exit code of one. */
   prints?(line: string): void
 }
 

@@ -4,6 +4,7 @@
 
 import { signalName } from '../engine/run-request.ts'
 import { exited, guessed } from '../programs/running.ts'
+import { isUnknown } from '../programs/unknown.ts'
 import { tested } from './conditions.ts'
 import { type Result, SUCCEEDED } from './flow.ts'
 import { shellOptions } from './options.ts'
@@ -15,7 +16,7 @@ type BuiltIn = (scope: Scope, args: readonly string[]) => Result | void
 
 const leaving =
   (leaves: 'script' | 'function'): BuiltIn =>
-  ({ status }, [code]) => ({ exit: exited(Number(code ?? status) & 255), leaves })
+  ({ status }, [code = `${status}`]) => ({ exit: isUnknown(code) ? guessed(0) : exited(Number(code) & 255), leaves })
 
 const test: BuiltIn = (_, args) => ({ exit: tested(args) })
 

@@ -50,15 +50,19 @@ const MOST_NUMBERS = 1_000
 export const numbersOf = (from: number, to: number): readonly string[] | undefined =>
   to - from < MOST_NUMBERS ? Array.from({ length: to - from + 1 }, (_, index) => `${from + index}`) : undefined
 
+/** Of a list of containers the first column has their ids, and the last their names. Each with what it leaves out of a line. */
+const COLUMNS: readonly (readonly [command: RegExp, others: RegExp])[] = [
+  [/^(?:awk \{ ?print \$1 ?\}|cut -d +-f ?1)$/, / .*/],
+  [/^awk \{ ?print \$NF ?\}$/, /.* /],
+]
+
 const printed = (...lines: readonly string[]): Output => ({ lines, code: 0 })
 
 function printedBy(argv: readonly string[], around: Surroundings, input?: readonly string[]): Output | undefined {
   const [program = '', ...args] = argv
   const name = program.slice(program.lastIndexOf('/') + 1)
-  // of a list of containers the first column has their ids
-  if (name === 'awk' && /^\{ ?print \$1 ?\}$/.test(args.join(' '))) {
-    return input && printed(...input.map((line) => line.replace(/ .*/, '')))
-  }
+  const others = COLUMNS.find(([command]) => command.test([name, ...args].join(' ')))?.[1]
+  if (others) return input && printed(...input.map((line) => line.replace(others, '')))
   if (name === 'docker') return around.asked(argv)
   if (argv.some(isUnknown)) return undefined
   switch (name) {
@@ -83,9 +87,10 @@ function printedBy(argv: readonly string[], around: Surroundings, input?: readon
       return numbers && printed(...numbers)
     }
     case 'grep':
-    case 'egrep':
     case 'fgrep':
       return input && grepped(input, args)
+    case 'egrep':
+      return input && grepped(input, ['-E', ...args])
     case 'wc':
       return input && args.join() === '-l' ? printed(`${input.length}`) : undefined
     default:
@@ -93,12 +98,23 @@ function printedBy(argv: readonly string[], around: Surroundings, input?: readon
   }
 }
 
-/** What scripts count with: `i + 1`, once variables have their values. Undefined: it is more than a sum. */
+/** What scripts count with: `i + 1`, once variables have their values. Undefined: it is more than a sum of products. */
 export function sumOf(text: string): string | undefined {
   const terms = text.replace(/\s+/g, '')
-  if (!/^-?\d+(?:[-+]\d+)*$/.test(terms)) return undefined
-  return `${(terms.match(/[-+]?\d+/g) ?? []).reduce((sum, term) => sum + Number(term), 0)}`
+  if (!/^-?\d+(?:[-+*/%]\d+)*$/.test(terms)) return undefined
+  const sum = terms.split(/(?=[-+])/).reduce((before, term) => before + productOf(term), 0)
+  return Number.isSafeInteger(sum) ? `${sum}` : undefined
 }
+
+function productOf(term: string): number {
+  const [first, ...factors] = term.split(/(?=[*/%])/)
+  return factors.reduce((product, factor) => {
+    const by = Number(factor.slice(1))
+    return factor.startsWith('*') ? product * by : factor.startsWith('/') ? Math.trunc(product / by) : product % by
+  }, Number(first))
+}
+
+const PLAIN_PATTERN = /^(?:[\w :/=,@^$|-]|\.\*?|\\[b.]|\([\w :|-]+\))*$/
 
 /** Undefined: it has options or a pattern that mean more than they do here. */
 function grepped(input: readonly string[], args: readonly string[]): Output | undefined {
@@ -108,8 +124,9 @@ function grepped(input: readonly string[], args: readonly string[]): Output | un
     .join('')
   const [pattern, file] = args.filter((arg) => !arg.startsWith('-'))
   if (pattern === undefined || file !== undefined || /[^ceEFiqsvwx]/.test(letters)) return undefined
-  if (!/^\^?(?:[\w :/=,@-]|\.\*?)*\$?$/.test(pattern)) return undefined
-  const whole = letters.includes('x') ? `^${pattern}$` : letters.includes('w') ? `(?<!\\w)${pattern}(?!\\w)` : pattern
+  if (!PLAIN_PATTERN.test(pattern)) return undefined
+  const part = `(?:${letters.includes('E') ? pattern : pattern.replace(/[()|]/g, '\\$&')})`
+  const whole = letters.includes('x') ? `^${part}$` : letters.includes('w') ? `(?<!\\w)${part}(?!\\w)` : part
   const wanted = new RegExp(whole, letters.includes('i') ? 'i' : '')
   const found = input.filter((line) => wanted.test(line) !== letters.includes('v'))
   const lines = letters.includes('q') ? [] : letters.includes('c') ? [`${found.length}`] : found

@@ -84,6 +84,7 @@ export class Shell implements Commands {
     if (/^"\$(?:@|\{@\})"$/.test(word)) return this.scope.args.slice(1)
     return expanded(word, {
       known: { get: (name) => parameterOf(this.scope, name) },
+      assign: (name, value) => this.scope.variables.set(name, value),
       others: this.scope.hasOthers,
       outputOf: (script) => {
         const node = parseScript(script)

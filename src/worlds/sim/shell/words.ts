@@ -1,11 +1,14 @@
 // What the words of a script expand to when it runs. The output of most commands is not known, nor are variables from elsewhere:
 // such a part is left as it is written, since on a real machine it is rarely empty.
 
+import { isUnknown } from '../programs/unknown.ts'
+import { fits } from './conditions.ts'
 import { numbersOf, sumOf } from './output.ts'
 import { partEnd } from './tokens.ts'
 
 export interface Variables {
   readonly known: Pick<ReadonlyMap<string, string>, 'get'>
+  readonly assign?: (name: string, value: string) => void
   /** There may be others, from a file that was read or from an image. */
   readonly others: boolean
   /** What a script prints; undefined: that is not known. */
@@ -64,19 +67,36 @@ interface Value {
   readonly end: number
 }
 
-const VARIABLE = /\$(?:([A-Za-z_]\w*|[\d?!#@*])|\{(\w+|[?!#@*])(?:(:?)[-=]([^}]*))?\})/y
+const VARIABLE = /\$(?:([A-Za-z_]\w*|[\d?!#@*])|\{(\w+|[?!#@*])(?:(:?[-=]|##?|%%?)([^}]*))?\})/y
 
 /** The value of the variable, the command or the sum at `i`; undefined where there is none, or its value is not known. */
 function valueOf(text: string, i: number, variables: Variables): Value | undefined {
   if (text[i] === '`' || text.startsWith('$(', i)) return substituted(text, i, variables)
   VARIABLE.lastIndex = i
-  const [all = '', plain, braced, alsoIfEmpty, otherwise] = VARIABLE.exec(text) ?? []
+  const [all = '', plain, braced, operator = '', operand = ''] = VARIABLE.exec(text) ?? []
   if (all === '') return undefined
   const name = plain ?? braced ?? ''
   const own = variables.known.get(name)
-  const value = own === '' && alsoIfEmpty ? otherwise : (own ?? otherwise)
-  if (value === undefined && (variables.others || INHERITED.test(name))) return undefined
-  return { text: value ?? '', end: i + all.length }
+  const end = i + all.length
+  if (/[-=]/.test(operator) && (own === undefined || (own === '' && operator.startsWith(':')))) {
+    if (operator.endsWith('=')) variables.assign?.(name, operand)
+    return { text: operand, end }
+  }
+  if (own === undefined) return variables.others || INHERITED.test(name) ? undefined : { text: '', end }
+  if (!/[#%]/.test(operator)) return { text: own, end }
+  return isUnknown(own) || isUnknown(operand) ? undefined : { text: trimmed(own, operator, operand), end }
+}
+
+/** `${A%.service}`, `${A##*:}`: without what fits the pattern at its end or its beginning, as little or as much as can be. */
+function trimmed(value: string, operator: string, pattern: string): string {
+  const lengths = Array.from({ length: value.length + 1 }, (_, length) => length)
+  for (const length of operator.length === 1 ? lengths : lengths.toReversed()) {
+    const at = operator.startsWith('#') ? length : value.length - length
+    const [before, after] = [value.slice(0, at), value.slice(at)]
+    const [gone, left] = operator.startsWith('#') ? [before, after] : [after, before]
+    if (fits(gone, pattern, (part) => part)) return left
+  }
+  return value
 }
 
 function substituted(text: string, i: number, variables: Variables): Value | undefined {
