@@ -35,6 +35,10 @@ test.each([
   ],
   ['one that a script waits for by its id', `/bin/sh -c 'ID=$$(docker run -d web); docker wait $$ID'`],
   ['one that starts after a file was read', `/bin/sh -c 'while read a; do :; done </etc/a; exec docker run --rm web'`],
+  ['one behind which a script clears up', `/bin/sh -c 'docker run web; code=$$?; etcdctl rm /web; exit $$code'`],
+  ['one of two jobs', `/bin/bash -c 'docker run --rm web & /opt/announce & wait -n'`],
+  ['one with settings from a file', `/bin/sh -c 'export $$(cat /etc/web); exec docker run -v $$DATA:/data web'`],
+  ['one for this kind of machine', `/bin/sh -c 'case $$(arch) in i386) exit 1;; *) exec docker run web;; esac'`],
   ['one that follows the engine', '/bin/sh -c "docker events"'],
 ])('%s has run', (_, command) => {
   expect(verdictOf('steady-state', [start('worker.service', command)])?.kind).toBe('holds')
@@ -89,10 +93,32 @@ test.each([
   'ExecStartPre=/usr/bin/test -n ${VOLUMES}\nEnvironmentFile=-/etc/default/web',
   'ExecStartPre=/bin/sh -c "docker rmi $$(docker images -qf dangling=true) && docker rm $$(cat /run/web.cid)"',
   'ExecStartPre=/bin/sh -c "docker run -d --name db db && ! docker exec db test -f /run/locked"',
-  'ExecStartPre=/bin/sh -c "case $$(uname -m) in arm*) exit 1;; esac"',
+  'ExecStartPre=/bin/sh -c "die() { echo $$1; exit 1; }; pgrep web && die running; true"',
   'WatchdogSec=30',
 ])('what only the real machine can tell is taken to be as the unit needs it: %s', (line) => {
   expect(verdictOf('steady-state', [start('web.service', `/opt/bin/web\n${line}`)])?.kind).toBe('holds')
+})
+
+test.each([
+  'while [ -f /run/lock ]; do sleep 1; done',
+  'while true; do [ $$(etcdctl ls /db | wc -l) -ge 3 ] && break; sleep 1; done',
+  'while :; do case $$(curl db) in starting) sleep 1;; up) break;; *) exit 1;; esac; done',
+])('what a script waits for comes, and then its app starts: %s', (wait) => {
+  const { events } = tried([start('web.service', `/bin/sh -c '${wait}; exec docker run -p 80:80 web'`)]).recording
+  expect(events.find(({ kind }) => kind === 'unit.answers')).toMatchObject({ by: 'port 80' })
+})
+
+test.each([
+  `/usr/bin/docker run --name web web app --stop-ms 3000\nExecStop=/usr/bin/docker stop -t \${SECONDS} web${OWN_FILE}`,
+  `/bin/bash -c 'trap "trap - TERM; kill 0" TERM; while true; do sleep 45; done'`,
+  `/bin/bash -c 'trap break TERM; while true; do sleep 45; done; etcdctl rm /web'`,
+  `/bin/bash -c 'trap wait TERM; while true; do docker ps; sleep 5; done & wait'`,
+])('a unit that ends when it is asked to is not killed: %s', (command) => {
+  const stop = { when: { at: 100_000 }, do: 'stop-unit', machine: 'app-1', unit: 'web.service' }
+  const { events } = tried([start('web.service', command), stop]).recording
+  expect(events.filter(({ kind }) => kind === 'unit.down')).toMatchObject([
+    { how: expect.stringMatching(/^(?:exited with (?:0|143)|killed by SIGTERM)$/) },
+  ])
 })
 
 test('the report says which command was let pass, and nothing of those that end well anyway', () => {

@@ -3,7 +3,7 @@
 import { expect } from '@jest/globals'
 import { type CommandBench, promise } from './bench.ts'
 
-const SCRIPTS: readonly (readonly [script: string, code: number])[] = [
+const SCRIPTS: readonly (readonly [script: string, code: number | string])[] = [
   ['true', 0],
   ['exit 7', 7],
   ['false || exit 3; exit 4', 3],
@@ -51,6 +51,10 @@ const SCRIPTS: readonly (readonly [script: string, code: number])[] = [
     'A=web@1.x.service; B=${A%.service}; : ${C:=4}; [ $B = web@1.x -a ${A%%.*} = web@1 -a ${A##*.} = service ] && exit $C',
     4,
   ],
+  ['A=1; exit ${B:-"2"}${A:+$A}${B:+9}', 21],
+  ["bash -c 'i=0; while ((i < 3)); do ((i++)); done; let i+=2; A=1; A+=$i; exit $A'", 15],
+  ["bash -c 'sleep 100 >/dev/null 2>&1 & A=$!; (sleep 0.5; exit 3) & wait -n; B=$?; kill $A; exit $B'", 3],
+  ['kill $$; exit 3', 'TERM'],
   ['exit $((1 + 2 * 3 - 7 % 4 + 9 / 2))', 8],
   ["sh -c 'shift; exit $1$#' name 1 2 3", 22],
   ['set -- "a b" c; n=0; for each in "$@"; do n=$((n+1)); done; exit $n', 2],

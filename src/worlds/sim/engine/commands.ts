@@ -1,6 +1,6 @@
 // The commands of `docker`, by their names. Those that are only asked for what they print do nothing here: queries.ts.
 
-import { isPrinted, nameIn } from '../programs/unknown.ts'
+import { isPrinted, isUnknown, nameIn } from '../programs/unknown.ts'
 import type { DockerClient } from './client.ts'
 import type { Container } from './container.ts'
 import { tagged } from './images.ts'
@@ -27,7 +27,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     const { rest, values } = flagsOf('stop', args)
     const seconds = (values.get('time') ?? values.get('timeout'))?.at(-1)
     each(client, rest, (container, answer) => {
-      const withinMs = seconds === undefined ? container.made.stopMs : Math.max(0, Number(seconds)) * 1_000
+      const withinMs = seconds === undefined || isUnknown(seconds) ? container.made.stopMs : Number(seconds) * 1_000
       client.engine.stop(container, withinMs, answer)
     })
   },

@@ -108,14 +108,14 @@ export class Engine {
     for (const container of this.containers) if (container.made.unit === unit) this.kill(container, 'KILL')
   }
 
-  /** Asks a container to end, and kills it when it takes longer than it may. */
+  /** Asks a container to end, and kills it when it takes longer than it may. @param withinMs below 0: as long as it takes */
   stop(container: Container, withinMs: number, answer: Answered): void {
     const { program } = container
     container.stoppedByHand = true
     if (!program) return answer()
     container.watchers.add({ ended: () => answer(), answers: () => {} })
     program.signal(container.made.stopSignal)
-    this.#parts.clock.after(withinMs, () => program.signal('KILL'))
+    if (withinMs >= 0) this.#parts.clock.after(withinMs, () => program.signal('KILL'))
   }
 
   /** Takes a container away. @param force also one that runs */

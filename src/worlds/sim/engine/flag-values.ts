@@ -3,7 +3,7 @@
 // Source: docker-run(1).
 
 const WHOLE = /^[-+]?\d+$/
-const SIZE = /^\d+(?:\.\d+)? ?[kmgtp]?i?b?$/i
+const SIZE = /^\d*\.?\d+ ?[kmgtp]?i?b?$/i
 const LENGTH = /^(?:0|(?:\d*\.?\d+(?:ns|us|µs|ms|s|m|h))+)$/
 const MODE = '(?:r[ow]|[zZ]|r?(?:shared|slave|private)|nocopy|delegated|cached|consistent)'
 

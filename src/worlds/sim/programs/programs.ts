@@ -36,6 +36,8 @@ type Launch = (order: Order, place: Place, watcher: Watcher) => Running | undefi
 
 const ENDS: App = { ends: { afterMs: 0, code: 0 }, onTerm: { kind: 'dies' } }
 const FOR_EVER: App = { onTerm: { kind: 'dies' } }
+/** A sleep whose length nobody knows. */
+const PAUSE: App = { ...ENDS, ends: { afterMs: 5_000, code: 0 } }
 const MAY_END: App = { ...ENDS, isGuess: true }
 
 /** Creates the program that a command line runs; `begin` starts it. Undefined: the machine has no such program. */
@@ -81,7 +83,7 @@ const SHELLS: ReadonlySet<string> = new Set(['sh', 'bash', 'dash', 'ash', 'zsh']
 function appFor(order: Order, name: string, { assumed, specs }: ProgramParts): App | undefined {
   const { argv, image, isDaemon, notifies, unit } = order
   const [program = '', ...args] = argv
-  if (name === 'sleep' && args.some(isUnknown)) return isDaemon ? FOR_EVER : ENDS
+  if (name === 'sleep' && args.some(isUnknown)) return isDaemon ? FOR_EVER : PAUSE
   const behaviour = behaviourOf(argv.filter((word) => !isVariable(word)))
   if (behaviour) return behaviour
   if (name === 'test' || name === '[') {

@@ -5,6 +5,7 @@
 import { signalName } from '../engine/run-request.ts'
 import { exited, guessed } from '../programs/running.ts'
 import { isUnknown } from '../programs/unknown.ts'
+import { counted } from './arithmetic.ts'
 import { tested } from './conditions.ts'
 import { type Result, SUCCEEDED } from './flow.ts'
 import { shellOptions } from './options.ts'
@@ -36,7 +37,7 @@ export const BUILT_INS: Readonly<Record<string, BuiltIn>> = {
   source,
   '.': source,
   read,
-  kill: ({ jobs }, args) => ({ exit: jobs.kill(args) }),
+  let: count,
   set(scope, args) {
     const { named, rest } = shellOptions(args)
     for (const [name, isOn] of named) scope.options.set(name, isOn)
@@ -57,6 +58,15 @@ export const BUILT_INS: Readonly<Record<string, BuiltIn>> = {
   },
   // what these change is not simulated
   ...Object.fromEntries(': alias cd hash shopt type ulimit umask'.split(' ').map((name) => [name, () => {}])),
+}
+
+function count(scope: Scope, args: readonly string[]): Result {
+  const value = counted(args.join(''), {
+    known: scope.variables,
+    others: scope.hasOthers,
+    assign: (name, to) => scope.variables.set(name, to),
+  })
+  return { exit: value === undefined ? guessed(0) : exited(value === 0 ? 1 : 0) }
 }
 
 function read(scope: Scope, args: readonly string[]): Result {

@@ -40,7 +40,9 @@ function isTrue(words: readonly string[]): boolean {
   if (first === undefined) return false
   if (first === '!') return !isTrue(words.slice(1))
   const compare = second !== undefined && Object.hasOwn(COMPARISONS, second) ? COMPARISONS[second] : undefined
-  if (compare && /^(?:[=!]?=|-eq|-ne)$/.test(second ?? '') && words.some(isUnknown)) return compare('0', '0')
+  // but a count that is known never reaches a limit that is not
+  const areEqual = isUnknown(first) || (/^(?:[=!]?=|-eq|-ne)$/.test(second ?? '') && words.some(isUnknown))
+  if (compare && areEqual) return compare('0', '0')
   if (compare) return compare(first, third ?? '')
   if (first === '-z') return (second ?? '') === ''
   if (first === '-n') return (second ?? '') !== ''

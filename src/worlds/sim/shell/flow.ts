@@ -5,6 +5,7 @@ import type { Clock } from '../power-timers.ts'
 import { codeOf, exited, guessed, type Output } from '../programs/running.ts'
 import { isUnknown } from '../programs/unknown.ts'
 import { fits } from './conditions.ts'
+import { givesUp, hopedFor, onlyClearsUp } from './intent.ts'
 import type { Scope } from './scope.ts'
 import type { Link, Node } from './syntax.ts'
 import { commandOfXargs } from './xargs.ts'
@@ -106,7 +107,7 @@ export class Flow {
         return done(SUCCEEDED)
       case 'loop':
         if (this.#commands.isIdleLoop(node)) return this.#commands.run(['sleep', 'infinity'], 'step', this, done)
-        return this.#loop(node, done)
+        return this.#loop(node, manner, done)
       case 'for':
         return this.#for(
           node.variable,
@@ -117,8 +118,8 @@ export class Flow {
       case 'if':
         return this.#tested.run(node.condition, 'step', (result) => {
           if (result.leaves) done(result)
-          else if (codeOf(result.exit) === 0) this.run(node.then, manner, decidedBy(result, done, node.then))
-          else if (node.otherwise) this.run(node.otherwise, manner, decidedBy(result, done, node.otherwise))
+          else if (codeOf(result.exit) === 0) this.run(node.then, manner, this.#decidedBy(result, done, node.then))
+          else if (node.otherwise) this.run(node.otherwise, manner, this.#decidedBy(result, done, node.otherwise))
           else done(SUCCEEDED)
         })
       case 'case':
@@ -140,15 +141,13 @@ export class Flow {
     if (!link || last.leaves) return done(last)
     const wanted = link.operator === ';' || (codeOf(last.exit) === 0) === (link.operator === '&&')
     if (!wanted) return this.#list(rest, last, manner, done)
-    // a command that only `||` follows is the last one to run, unless it fails
-    const isLast = rest.length === 0 ? manner : rest.every(({ operator }) => operator === '||') ? 'daemon' : 'step'
+    // the app is the last command but for those that stand in for it, or clear up behind it
+    const isAfterwards = ({ operator, node }: Link) =>
+      operator === '||' || onlyClearsUp(node, this.#commands.scope.functions)
+    const own = manner === 'step' || rest.length === 0 ? manner : rest.every(isAfterwards) ? 'daemon' : 'step'
     const flow = rest[0] && rest[0].operator !== ';' ? this.#tested : this
     const goOn: Done = (result) => this.#list(rest, result, manner, done)
-    flow.run(
-      link.node,
-      manner === 'step' ? 'step' : isLast,
-      link.operator === ';' ? goOn : decidedBy(last, goOn, link.node),
-    )
+    flow.run(link.node, own, link.operator === ';' ? goOn : this.#decidedBy(last, goOn, link.node))
   }
 
   /** All run at the same time; the last one's end counts. Where nobody knows what `grep` is given, it finds its pattern. */
@@ -181,28 +180,39 @@ export class Flow {
     )
   }
 
-  /** A word that is not known fits the first pattern. */
   #case({ branches, word }: Extract<Node, { readonly kind: 'case' }>, manner: RunMode, done: Done): void {
     const expanded = (each: string): string => this.#commands.expanded(each).join(' ')
     const value = expanded(word)
-    const isGuess = isUnknown(value)
-    const body = branches.find(({ patterns }) => isGuess || patterns.some((each) => fits(value, each, expanded)))?.body
-    if (!body) return done(SUCCEEDED)
-    this.run(body, manner, isGuess ? decidedBy({ exit: guessed(0) }, done, body) : done)
+    const body = isUnknown(value)
+      ? hopedFor(
+          branches.map((branch) => branch.body),
+          this.#commands.scope.functions,
+          this.#commands.isToEnd,
+        )
+      : branches.find(({ patterns }) => patterns.some((each) => fits(value, each, expanded)))?.body
+    if (body) this.run(body, manner, done)
+    else done(SUCCEEDED)
   }
 
-  #loop(loop: Extract<Node, { readonly kind: 'loop' }>, done: Done, last = SUCCEEDED): void {
+  /** Where a script gives up because of a guess, that is one too: `[ -f /run/lock ] && exit 1`. What another program does there is none. */
+  #decidedBy(condition: Result, done: Done, branch: Node): Done {
+    if (!condition.exit.isGuess || !givesUp(branch, this.#commands.scope.functions)) return done
+    return (result) => done({ ...result, exit: guessed(codeOf(result.exit)) })
+  }
+
+  #loop(loop: Extract<Node, { readonly kind: 'loop' }>, manner: RunMode, done: Done, last = SUCCEEDED): void {
     const from = this.#clock.now()
     this.#tested.run(loop.condition, 'step', (condition) => {
       if (condition.leaves) return done(condition)
       if ((codeOf(condition.exit) === 0) === loop.until) return done(last)
       // what it waits for comes, and what it reads has an end
-      if (condition.exit.isGuess && (this.#commands.isToEnd || reads(loop.condition))) return done(SUCCEEDED)
+      const isToEnd = manner === 'step' || this.#commands.isToEnd || reads(loop.condition)
+      if (condition.exit.isGuess && isToEnd) return done(SUCCEEDED)
       this.run(loop.body, 'step', (result) => {
         if (result.leaves === 'loop') return done(SUCCEEDED)
         if (result.leaves && result.leaves !== 'pass') return done(result)
         const waitMs = Math.max(0, from + PASS_MS - this.#clock.now())
-        this.#clock.after(waitMs, () => this.#loop(loop, done, { exit: result.exit }))
+        this.#clock.after(waitMs, () => this.#loop(loop, manner, done, { exit: result.exit }))
       })
     })
   }
@@ -219,13 +229,3 @@ export class Flow {
 }
 
 const reads = (node: Node): boolean => node.kind === 'command' && node.words.includes('read')
-
-/** Where a script gives up because of a guess, that is one too: `[ -f /run/lock ] && exit 1`. What another program does there is none. */
-const decidedBy = (condition: Result, done: Done, branch: Node): Done =>
-  condition.exit.isGuess && givesUp(branch) ? (result) => done({ ...result, exit: guessed(codeOf(result.exit)) }) : done
-
-function givesUp(node: Node): boolean {
-  if (node.kind === 'list') return givesUp(node.rest.at(-1)?.node ?? node.first)
-  if (node.kind === 'subshell') return givesUp(node.node)
-  return node.kind === 'command' && /^(?:exit|return|(?:.*\/)?false)$/.test(node.words[0] ?? '')
-}

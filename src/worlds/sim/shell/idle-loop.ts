@@ -1,7 +1,7 @@
 // Parts of a script without any effect in the simulation. An endless loop of that kind, such as one that announces a service again
 // and again, is run as `sleep infinity`.
 
-import type { Node } from './syntax.ts'
+import { type Node, withoutAssignments } from './syntax.ts'
 
 type Functions = ReadonlyMap<string, Node>
 
@@ -9,7 +9,7 @@ type Functions = ReadonlyMap<string, Node>
 const HAS_EFFECT =
   /^(?:(?:.*\/)?(?:app|docker|false|sh|bash|dash|env|timeout|sudo|xargs)|break|command|continue|eval|exec|exit|kill|return|wait|"?\$.*)$/
 
-const RUNS_DOCKER = /(?:\$\(|`).*\bdocker /s
+const RUNS_DOCKER = /(?:\$\(|`).*\bdocker (?:create|kill|restart|rm|run|start|stop) /s
 
 export const isIdleLoop = (node: Node, functions: Functions): boolean => node.kind === 'loop' && isIdle(node, functions)
 
@@ -21,7 +21,7 @@ export function isIdle(node: Node, functions: Functions): boolean {
     nodes.every((each) => !each || isIdle(each, functions))
   switch (node.kind) {
     case 'command': {
-      const name = node.words.find((word) => !/^[A-Za-z_]\w*=/.test(word)) ?? ''
+      const [name = ''] = withoutAssignments(node.words)
       return !HAS_EFFECT.test(name) && !functions.has(name) && !node.words.some((word) => RUNS_DOCKER.test(word))
     }
     case 'list':

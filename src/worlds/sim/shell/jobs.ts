@@ -1,8 +1,8 @@
 // What a shell runs in the background, and its `wait` and `kill`.
 
 import type { Exit } from '../../../fleet/manager/processes.ts'
-import { signalName } from '../engine/run-request.ts'
 import { exited, guessed, type Running } from '../programs/running.ts'
+import { isUnknown } from '../programs/unknown.ts'
 
 export interface Job {
   /** `$!` */
@@ -16,14 +16,14 @@ export interface Job {
   isKilled?: true
 }
 
-/** Any number will do that a script does not mistake for init, or for an exit code. */
-const FIRST_ID = 1_000
+/** `$$`. Any number will do that a script does not mistake for init, or for an exit code. */
+export const SHELL_ID = 1_000
 
 export class Jobs {
   readonly #running = new Set<Job>()
   /** Also those of the other subshells, by their ids. */
   readonly #all: Map<string, Job>
-  #waiting: { readonly jobs: readonly Job[]; readonly answer: (exit?: Exit) => void } | undefined
+  #waiting: { readonly result: () => Exit | undefined; readonly done: (exit: Exit) => void } | undefined
 
   /** @param outer of the shell that this is a subshell of */
   constructor(outer?: Jobs) {
@@ -32,7 +32,7 @@ export class Jobs {
 
   add(): Job {
     const job: Job = {
-      id: `${FIRST_ID + this.#all.size}`,
+      id: `${SHELL_ID + 1 + this.#all.size}`,
       programs: new Set(),
       ended: (exit) => {
         job.exit ??= exit
@@ -45,35 +45,58 @@ export class Jobs {
     return job
   }
 
-  /** Of other processes than jobs nothing is known. */
-  kill(args: readonly string[]): Exit {
-    const job = this.#all.get(args.at(-1) ?? '')
-    if (!job) return guessed(0)
-    if (job.exit) return exited(1)
-    const signal = signalName(/^-(?:s )?(\w+) /.exec(args.join(' '))?.[1] ?? 'TERM')
-    if (signal === '0') return exited(0)
-    job.isKilled = true
-    if (job.programs.size === 0) job.ended({ kind: 'killed', signal })
-    for (const program of [...job.programs]) program.signal(signal)
-    return exited(0)
+  /** What nobody knows, as `$(jobs -p)`, stands for all that run. Of other processes than jobs nothing is known. */
+  #named(ids: readonly string[]): readonly Job[] {
+    return ids.flatMap((id) => this.#all.get(id) ?? (isUnknown(id) || id.startsWith('%') ? [...this.#running] : []))
   }
 
-  /** For these, and ends as the last of them; for all where none is named, and ends well. */
-  wait(ids: readonly string[], done: (exit: Exit) => void): void {
-    const jobs = [...this.#running].filter(({ id }) => ids.length === 0 || ids.includes(id))
-    const own = (): Exit => (ids.length === 0 ? exited(0) : (this.#all.get(ids.at(-1) as string)?.exit ?? guessed(0)))
-    this.#waiting = { jobs, answer: (exit) => done(exit ?? own()) }
+  kill(ids: readonly string[], signal: string): Exit {
+    const jobs = this.#named(ids)
+    if (jobs.length === 0) return guessed(0)
+    const running = jobs.filter(({ exit }) => !exit)
+    if (signal !== '0') for (const program of doomed(running, signal)) program.signal(signal)
+    return exited(running.length > 0 ? 0 : 1)
+  }
+
+  /** All of the unit's processes get a signal. The caller sends it to the programs. */
+  killAll(signal: string): void {
+    doomed(
+      [...this.#all.values()].filter(({ exit }) => !exit),
+      signal,
+    )
+  }
+
+  /** For those that are named, and ends as the last of them; for all, and ends well; with `-n` for the first that ends. */
+  wait(args: readonly string[], done: (exit: Exit) => void): void {
+    const ids = args.filter((arg) => !arg.startsWith('-'))
+    const jobs =
+      ids.length === 0 ? [...this.#running] : this.#named(ids).filter((job) => job.exit ?? this.#running.has(job))
+    const result = (): Exit | undefined => {
+      if (jobs.length === 0) return exited(0)
+      if (args.includes('-n')) return jobs.find(({ exit }) => exit)?.exit
+      if (jobs.some(({ exit }) => !exit)) return undefined
+      return ids.length === 0 ? exited(0) : jobs.at(-1)?.exit
+    }
+    this.#waiting = { result, done }
     this.#answer()
   }
 
   /** Nobody waits any more. @returns what ends that `wait`, if there was one */
-  interrupt(): ((exit?: Exit) => void) | undefined {
+  interrupt(): ((exit: Exit) => void) | undefined {
     const waiting = this.#waiting
     this.#waiting = undefined
-    return waiting?.answer
+    return waiting?.done
   }
 
   #answer(): void {
-    if (this.#waiting?.jobs.every(({ exit }) => exit)) this.interrupt()?.()
+    const exit = this.#waiting?.result()
+    if (exit) this.interrupt()?.(exit)
   }
+}
+
+/** They run nothing more. @returns what they run now, with which they end */
+function doomed(jobs: readonly Job[], signal: string): readonly Running[] {
+  for (const job of jobs) job.isKilled = true
+  for (const job of jobs) if (job.programs.size === 0) job.ended({ kind: 'killed', signal })
+  return jobs.flatMap(({ programs }) => [...programs])
 }

@@ -2,6 +2,7 @@
 
 import type { Output } from '../programs/running.ts'
 import { isUnknown } from '../programs/unknown.ts'
+import { counted } from './arithmetic.ts'
 import type { Node } from './syntax.ts'
 
 export interface Surroundings {
@@ -78,8 +79,8 @@ function printedBy(argv: readonly string[], around: Surroundings, input?: readon
     case 'echo':
       return args[0]?.startsWith('-') ? undefined : printed(args.join(' '))
     case 'expr': {
-      const value = sumOf(args.join(' '))
-      return value === undefined ? undefined : printed(value)
+      const value = counted(args.join(' '))
+      return value === undefined ? undefined : printed(`${value}`)
     }
     case 'seq': {
       const [from = NaN, to = NaN] = (args.length === 1 ? ['1', ...args] : args).map(Number)
@@ -96,22 +97,6 @@ function printedBy(argv: readonly string[], around: Surroundings, input?: readon
     default:
       return undefined
   }
-}
-
-/** What scripts count with: `i + 1`, once variables have their values. Undefined: it is more than a sum of products. */
-export function sumOf(text: string): string | undefined {
-  const terms = text.replace(/\s+/g, '')
-  if (!/^-?\d+(?:[-+*/%]\d+)*$/.test(terms)) return undefined
-  const sum = terms.split(/(?=[-+])/).reduce((before, term) => before + productOf(term), 0)
-  return Number.isSafeInteger(sum) ? `${sum}` : undefined
-}
-
-function productOf(term: string): number {
-  const [first, ...factors] = term.split(/(?=[*/%])/)
-  return factors.reduce((product, factor) => {
-    const by = Number(factor.slice(1))
-    return factor.startsWith('*') ? product * by : factor.startsWith('/') ? Math.trunc(product / by) : product % by
-  }, Number(first))
 }
 
 const PLAIN_PATTERN = /^(?:[\w :/=,@^$|-]|\.\*?|\\[b.]|\([\w :|-]+\))*$/

@@ -2,7 +2,7 @@
 //
 // Source: POSIX.1-2017, XCU 2.5, "Parameters and Variables", and 2.12, "Shell Execution Environment".
 
-import { Jobs } from './jobs.ts'
+import { Jobs, SHELL_ID } from './jobs.ts'
 import type { Node } from './syntax.ts'
 
 export interface Scope {
@@ -39,6 +39,8 @@ export function parameterOf({ args, lastJob, status, variables }: Scope, name: s
   switch (name) {
     case '?':
       return `${status}`
+    case '$':
+      return `${SHELL_ID}`
     case '!':
       return lastJob ?? ''
     case '#':

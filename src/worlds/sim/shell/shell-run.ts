@@ -4,7 +4,7 @@
 import type { Exit } from '../../../fleet/manager/processes.ts'
 import type { Clock } from '../power-timers.ts'
 import { codeOf, exited, type Order, type Output, type Place, type Running, type Watcher } from '../programs/running.ts'
-import { type Done, Flow } from './flow.ts'
+import { type Done, Flow, type Result } from './flow.ts'
 import { Jobs } from './jobs.ts'
 import type { ShellOptions } from './options.ts'
 import type { Scope } from './scope.ts'
@@ -64,7 +64,11 @@ export class ShellRun implements Running {
       isToEnd: !order.isDaemon,
       calls: { open: 0 },
       launch: (what, done) => this.#launch(what, done),
-      afterTraps: (then) => this.#afterTraps(then),
+      afterTraps: (result, done) => this.#afterTraps(result, done),
+      kill: (signal) => {
+        this.#scope.traps.delete(signal) // one that is caught again and again ends a shell too
+        this.signal(signal)
+      },
       goesOn: () => this.#goesOn(),
     }
   }
@@ -80,7 +84,7 @@ export class ShellRun implements Running {
     if (name !== 'KILL' && this.#place.isInit) return
     this.#dies = name
     if (name === 'KILL') return this.#end({ kind: 'killed', signal: name })
-    for (const child of [...this.#children]) child.signal(name)
+    this.#signalAll(name)
     if (this.#children.size === 0) this.#leave({ kind: 'killed', signal: name })
   }
 
@@ -98,19 +102,25 @@ export class ShellRun implements Running {
     if (!this.#scope.traps.get(signal)) return
     this.#caught.add(signal)
     const interrupted = this.#scope.jobs.interrupt()
-    if (this.#order.image === undefined) for (const child of [...this.#children]) child.signal(signal)
+    if (this.#order.image === undefined) this.#signalAll(signal)
     interrupted?.(exited(codeOf({ kind: 'killed', signal })))
   }
 
-  #afterTraps(then: () => void): void {
+  #afterTraps(result: Result, done: Done): void {
     const [signal] = this.#caught
-    if (signal === undefined) return then()
+    if (signal === undefined) return done(result)
     this.#caught.delete(signal)
     const trap = this.#scope.traps.get(signal)
-    if (!trap) return this.#afterTraps(then)
-    this.#flow().run(trap, 'step', ({ exit, leaves }) =>
-      leaves === 'script' ? this.#leave(exit) : this.#afterTraps(then),
+    if (!trap) return this.#afterTraps(result, done)
+    this.#flow().run(trap, 'step', (end) =>
+      end.leaves === 'script' ? this.#leave(end.exit) : this.#afterTraps(end.leaves ? end : result, done),
     )
+  }
+
+  #signalAll(signal: string): void {
+    const children = [...this.#children]
+    this.#scope.jobs.killAll(signal)
+    for (const child of children) child.signal(signal)
   }
 
   #launch({ argv, environment, job, manner }: Launch, done: Done): void {

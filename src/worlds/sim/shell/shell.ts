@@ -3,15 +3,17 @@
 // Source: POSIX.1-2017, XCU 2.9.1, "Simple Commands".
 
 import type { Exit } from '../../../fleet/manager/processes.ts'
+import { signalName } from '../engine/run-request.ts'
 import type { Clock } from '../power-timers.ts'
 import { exited, guessed, type Output } from '../programs/running.ts'
+import { isUnknown } from '../programs/unknown.ts'
 import { BUILT_INS } from './built-ins.ts'
-import { type Commands, type Done, Flow, type RunMode, SUCCEEDED } from './flow.ts'
+import { type Commands, type Done, Flow, type Result, type RunMode, SUCCEEDED } from './flow.ts'
 import { isIdle, isIdleLoop } from './idle-loop.ts'
-import type { Job } from './jobs.ts'
+import { type Job, SHELL_ID } from './jobs.ts'
 import { outputOf } from './output.ts'
 import { copyOf, parameterOf, type Scope } from './scope.ts'
-import { type Node, parseScript } from './syntax.ts'
+import { ASSIGNMENT, type Node, parseScript, withoutAssignments } from './syntax.ts'
 import { expanded, substitutionsIn } from './words.ts'
 
 /** A program that a script runs. */
@@ -31,12 +33,13 @@ export interface ShellProcess {
   /** What a command line of `docker` prints; undefined: that is not known. */
   readonly asked: (argv: readonly string[]) => Output | undefined
   readonly launch: (what: Launch, done: Done) => void
-  /** Runs the traps of the signals that have come, which may end the script. */
-  readonly afterTraps: (then: () => void) => void
+  /** Runs the traps of the signals that have come, which may end the script or its loop. */
+  readonly afterTraps: (result: Result, done: Done) => void
+  /** The script signals its own shell, and all that this runs. */
+  readonly kill: (signal: string) => void
   readonly goesOn: () => boolean
 }
 
-const ASSIGNMENT = /^([A-Za-z_]\w*)=(.*)$/s
 const DECLARES = /^(?:declare|export|local|readonly|typeset)$/
 
 /** So many functions may call each other, as in dash. */
@@ -99,23 +102,32 @@ export class Shell implements Commands {
   }
 
   run(words: readonly string[], manner: RunMode, flow: Flow, done: Done): void {
-    this.#afterTraps(() =>
+    this.#afterTraps(SUCCEEDED, (trapped) => {
+      if (trapped.leaves) return done(trapped)
       this.#substitute(words.flatMap(substitutionsIn), exited(0), (exit) => {
-        const own = words.findIndex((word) => !ASSIGNMENT.test(word))
-        const onlyAssigns = own < 0 || DECLARES.test(words[own] as string)
-        if (onlyAssigns) for (const word of words) this.#assign(word, this.scope.variables)
-        const argv = onlyAssigns ? [] : words.slice(own).flatMap((word) => this.expanded(word))
-        const environment = new Map(this.scope.variables)
-        for (const word of words.slice(0, Math.max(0, own))) this.#assign(word, environment)
+        const what = this.#launchOf(words, manner)
         this.#printed.clear()
-        if (argv.length === 0) return done(own < 0 ? { exit } : SUCCEEDED)
-        this.#command(
-          { argv, environment: Object.fromEntries(environment), manner, job: this.#within?.job },
-          flow,
-          done,
-        )
-      }),
-    )
+        if (what) this.#command(what, flow, done)
+        else done(withoutAssignments(words).length === 0 ? { exit } : SUCCEEDED)
+      })
+    })
+  }
+
+  /** Undefined: the words only set variables, which is done. */
+  #launchOf(words: readonly string[], manner: RunMode): Launch | undefined {
+    const own = withoutAssignments(words)
+    if (own.length === 0 || DECLARES.test(own[0] as string)) {
+      for (const word of words) this.#assign(word, this.scope.variables)
+      // `export $(cat /etc/app.env)`
+      this.scope.hasOthers ||= own.some((word) => !ASSIGNMENT.test(word) && isUnknown(word))
+      return undefined
+    }
+    const argv = own.flatMap((word) => this.expanded(word))
+    const environment = new Map(this.scope.variables)
+    for (const word of words.slice(0, -own.length)) this.#assign(word, environment)
+    return argv.length === 0
+      ? undefined
+      : { argv, environment: Object.fromEntries(environment), manner, job: this.#within?.job }
   }
 
   #command(what: Launch, flow: Flow, done: Done): void {
@@ -124,7 +136,7 @@ export class Shell implements Commands {
     if (body) return this.#call(body, args, what.manner, flow, done)
     const builtIn = Object.hasOwn(BUILT_INS, name) ? BUILT_INS[name] : undefined
     if (builtIn) return done(builtIn(this.scope, args) ?? SUCCEEDED)
-    const ended: Done = (result) => this.#afterTraps(() => done(result))
+    const ended: Done = (result) => this.#afterTraps(result, done)
     switch (name) {
       case 'command':
         if (!args[0] || args[0].startsWith('-')) return done({ exit: guessed(0) }) // asks whether there is one
@@ -142,6 +154,8 @@ export class Shell implements Commands {
       }
       case 'wait':
         return this.scope.jobs.wait(args, (exit) => ended({ exit }))
+      case 'kill':
+        return ended({ exit: this.#kill(args) })
       default:
         return this.#process.launch(what, ended)
     }
@@ -155,7 +169,7 @@ export class Shell implements Commands {
     if (known) return this.#substitute(rest, exited(known.code), then)
     if (!node || isIdle(node, this.scope.functions)) return this.#substitute(rest, guessed(0), then)
     new Flow(this, this.#process.clock).apart(this.subshell(), node, 'step', ({ exit, printed }) => {
-      if (printed !== undefined && node.kind === 'command') this.#printed.set(script, [printed])
+      if (printed !== undefined) this.#printed.set(script, [printed])
       if (this.goesOn()) this.#substitute(rest, exit, then)
     })
   }
@@ -183,13 +197,23 @@ export class Shell implements Commands {
     )
   }
 
-  #assign(word: string, into: Map<string, string>): void {
-    const [, name, value = ''] = ASSIGNMENT.exec(word) ?? []
-    if (name !== undefined) into.set(name, this.expanded(value).join(' '))
+  #kill(args: readonly string[]): Exit {
+    const [flag = '', name = 'TERM'] = /^-(?:s )?(\w+) /.exec(args.join(' ')) ?? []
+    const [signal, ids] = [signalName(name), args.slice(flag.split(' ').length - 1)]
+    if (signal === '0' || !ids.some((id) => [0, SHELL_ID].includes(Math.abs(Number(id || NaN))))) {
+      return this.scope.jobs.kill(ids, signal)
+    }
+    this.#process.kill(signal)
+    return exited(0)
   }
 
-  #afterTraps(then: () => void): void {
-    if (this.#within?.job) then()
-    else this.#process.afterTraps(then)
+  #assign(word: string, into: Map<string, string>): void {
+    const [, name, adds, value = ''] = ASSIGNMENT.exec(word) ?? []
+    if (name !== undefined) into.set(name, ((adds && into.get(name)) || '') + this.expanded(value).join(' '))
+  }
+
+  #afterTraps(result: Result, done: Done): void {
+    if (this.#within?.job) done(result)
+    else this.#process.afterTraps(result, done)
   }
 }

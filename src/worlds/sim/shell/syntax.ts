@@ -31,6 +31,14 @@ export interface Link {
   readonly node: Node
 }
 
+export const ASSIGNMENT = /^([A-Za-z_]\w*)(\+?)=(.*)$/s
+
+/** Of a command's words those that say what is run: `A=b app -v` has two. */
+export function withoutAssignments(words: readonly string[]): readonly string[] {
+  const first = words.findIndex((word) => !ASSIGNMENT.test(word))
+  return first < 0 ? [] : words.slice(first)
+}
+
 /** Undefined: the script is not understood. */
 export function parseScript(text: string): Node | undefined {
   const tokens = tokensOf(text)

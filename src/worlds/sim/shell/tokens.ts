@@ -28,9 +28,15 @@ export function tokensOf(script: string): readonly Token[] | undefined {
       rest = rest.slice(redirection.length + target.length)
       continue
     }
-    const operator = /^(?:&&|\|\||;;|[;|&()\n])/.exec(rest)?.[0]
+    const [sum, counted] = /^\(\(([^()]*)\)\)/.exec(rest) ?? []
+    if (sum !== undefined) {
+      tokens.push({ kind: 'word', text: 'let' }, { kind: 'word', text: `"${counted}"` })
+      rest = rest.slice(sum.length)
+      continue
+    }
+    const operator = /^(?:&&|\|[|&]|;;|[;|&()\n])/.exec(rest)?.[0]
     if (operator !== undefined) {
-      tokens.push({ kind: 'operator', text: operator === '\n' ? ';' : operator })
+      tokens.push({ kind: 'operator', text: SAME_AS[operator] ?? operator })
       rest = rest.slice(operator.length)
       if (operator === '\n') rest = ends.splice(0).reduce(afterDocument, rest)
       continue
@@ -42,6 +48,8 @@ export function tokensOf(script: string): readonly Token[] | undefined {
   }
   return tokens
 }
+
+const SAME_AS: Readonly<Record<string, string>> = { '\n': ';', '|&': '|' }
 
 function afterDocument(text: string, end: string): string {
   const lines = text.split('\n')

@@ -2,27 +2,25 @@
 // such a part is left as it is written, since on a real machine it is rarely empty.
 
 import { isUnknown } from '../programs/unknown.ts'
+import { counted, type Numbers } from './arithmetic.ts'
 import { fits } from './conditions.ts'
-import { numbersOf, sumOf } from './output.ts'
+import { numbersOf } from './output.ts'
 import { partEnd } from './tokens.ts'
 
-export interface Variables {
-  readonly known: Pick<ReadonlyMap<string, string>, 'get'>
-  readonly assign?: (name: string, value: string) => void
-  /** There may be others, from a file that was read or from an image. */
-  readonly others: boolean
+export interface Variables extends Numbers {
   /** What a script prints; undefined: that is not known. */
   readonly outputOf: (script: string) => readonly string[] | undefined
 }
 
-/** Variables that every process has. */
-const INHERITED = /^(?:HOME|HOSTNAME|LANG|LOGNAME|PATH|PWD|SHELL|USER)$/
+/** Variables that every process has, or every bash. */
+const INHERITED = /^(?:EUID|HOME|HOSTNAME|INVOCATION_ID|LANG|LOGNAME|PATH|PPID|PWD|RANDOM|SECONDS|SHELL|UID|USER)$/
 
 /** The arguments that a word stands for: none, or several, where a variable stands in it without quotes. */
 export function expanded(word: string, variables: Variables): readonly string[] {
   const [, from, to] = /^\{(\d+)\.\.(\d+)\}$/.exec(word) ?? []
   const numbers = from === undefined ? undefined : numbersOf(Number(from), Number(to))
   if (numbers) return numbers
+  if (/^~(?:\/|$)/.test(word)) return expanded(`$HOME${word.slice(1)}`, variables)
   let fields: string[] = []
   let isThere = false
   const add = (text: string): void => void (fields = [...fields.slice(0, -1), (fields.at(-1) ?? '') + text])
@@ -60,14 +58,23 @@ export function substitutionsIn(word: string): readonly string[] {
 }
 
 /** The output of a command is not known, and counts as one word. */
-const fieldsOf = (text: string): readonly string[] => (/\$\(|`/.test(text) ? [text] : text.trim().split(/\s+/))
+function fieldsOf(text: string): readonly string[] {
+  const fields = ['']
+  for (let i = 0; i < text.length;) {
+    const part = text.slice(i, /[$`]/.test(text[i] as string) ? partEnd(text, i) : i + 1)
+    if (/^\s$/.test(part)) fields.push('')
+    else fields[fields.length - 1] += part
+    i += part.length
+  }
+  return fields.filter((field) => field !== '')
+}
 
 interface Value {
   readonly text: string
   readonly end: number
 }
 
-const VARIABLE = /\$(?:([A-Za-z_]\w*|[\d?!#@*])|\{(\w+|[?!#@*])(?:(:?[-=]|##?|%%?)([^}]*))?\})/y
+const VARIABLE = /\$(?:([A-Za-z_]\w*|[\d?!#@*$])|\{(\w+|[?!#@*])(?:(:?[-=+]|##?|%%?)([^}]*))?\})/y
 
 /** The value of the variable, the command or the sum at `i`; undefined where there is none, or its value is not known. */
 function valueOf(text: string, i: number, variables: Variables): Value | undefined {
@@ -79,9 +86,11 @@ function valueOf(text: string, i: number, variables: Variables): Value | undefin
   const own = variables.known.get(name)
   const end = i + all.length
   if (/[-=]/.test(operator) && (own === undefined || (own === '' && operator.startsWith(':')))) {
-    if (operator.endsWith('=')) variables.assign?.(name, operand)
-    return { text: operand, end }
+    const otherwise = expanded(operand, variables).join(' ')
+    if (operator.endsWith('=')) variables.assign?.(name, otherwise)
+    return { text: otherwise, end }
   }
+  if (operator.endsWith('+')) return { text: own ? expanded(operand, variables).join(' ') : '', end }
   if (own === undefined) return variables.others || INHERITED.test(name) ? undefined : { text: '', end }
   if (!/[#%]/.test(operator)) return { text: own, end }
   return isUnknown(own) || isUnknown(operand) ? undefined : { text: trimmed(own, operator, operand), end }
@@ -103,14 +112,7 @@ function substituted(text: string, i: number, variables: Variables): Value | und
   const end = partEnd(text, i) ?? text.length
   const inner = text.slice(text[i] === '`' ? i + 1 : i + 2, end - 1)
   const value = text.startsWith('$((', i)
-    ? sumOf(
-        inner
-          .slice(1, -1)
-          .replace(
-            /\$?\{?([A-Za-z_]\w*|(?<=\$)[\d?#])\}?/g,
-            (_, name: string) => variables.known.get(name) ?? (variables.others ? '?' : '0'),
-          ),
-      )
+    ? counted(inner.slice(1, -1), variables)?.toString()
     : variables.outputOf(inner)?.join('\n')
   return value === undefined ? undefined : { text: value, end }
 }
