@@ -35,12 +35,13 @@ describe('a run of a container', () => {
   const nobody = { push: () => {}, end: () => {} }
 
   /** Its output is over at once; its end comes so. */
-  const started = (wait: () => Promise<{ readonly StatusCode: number }>) =>
+  const started = (wait: () => Promise<{ readonly StatusCode: number }>, Status = 'running') =>
     new MachineContainer(
       {
         attach: async () => new PassThrough().end(),
         start: async () => {},
         wait,
+        inspect: async () => ({ State: { Status, ExitCode: 81 } }),
         modem: { demuxStream: (stream: PassThrough) => stream.resume() },
       } as unknown as Dockerode.Container,
       20,
@@ -48,6 +49,9 @@ describe('a run of a container', () => {
 
   test('ends with its status', async () =>
     expect(await (await started(async () => ({ StatusCode: 82 }))).exited).toBe(82))
+
+  test('and so it does where the engine is late in telling, and has it for ended when it is asked', async () =>
+    expect(await (await started(() => new Promise(() => {}), 'exited')).exited).toBe(81))
 
   test.each([
     ['says nothing more of it, but does not tell its end', () => new Promise<never>(() => {})],

@@ -4,6 +4,7 @@ import { Writable } from 'node:stream'
 import { setTimeout as pause } from 'node:timers/promises'
 import type Dockerode from 'dockerode'
 import { statusOf } from '../engine/errors.ts'
+import { withTimeout } from '../engine/time-limits.ts'
 import { TAR_END, tarEntries } from '../updates/tar-file.ts'
 
 /** Takes the bytes of one stream of a run. */
@@ -33,6 +34,7 @@ const STOPPED_ALREADY: ReadonlySet<number | undefined> = new Set([304, 404, 409]
 const ENDS_WITHIN_MS = 2_000
 
 const OUTPUT_LAG_MS = 5_000
+const CLEARS_UP_WITHIN_MS = 20_000
 
 /** What the power control of a machine needs of a container. */
 export type Container = Pick<MachineContainer, 'start' | 'kill' | 'pause' | 'unpause' | 'tail'>
@@ -55,7 +57,7 @@ export class MachineContainer {
       ({ StatusCode }: { readonly StatusCode: number }) => StatusCode,
       () => undefined,
     )
-    return { exited: output ? exitAfterOutput(exited, output.closed, this.#outputLagMs) : exited }
+    return { exited: output ? this.#exitAfterOutput(exited, output.closed) : exited }
   }
 
   /** Sends a signal; harmless when it has stopped. A paused container takes SIGKILL too. */
@@ -105,6 +107,21 @@ export class MachineContainer {
     if (!stopped) throw error
   }
 
+  /** Resolves with the exit status once all output has arrived; undefined: the output ended, but the container did not. */
+  async #exitAfterOutput(exited: Promise<Exit>, closed: Promise<void>): Promise<Exit> {
+    const later = (): Promise<undefined> => pause(this.#outputLagMs, undefined, { ref: false })
+    const end = await Promise.race([exited.then((status) => ({ status })), closed.then(later)])
+    const status = end ? end.status : await this.#statusByNow()
+    await Promise.race([closed, later()])
+    return status
+  }
+
+  /** An engine closes the output first, and tells of the end only once it has cleared up, which a busy disk may hold up for long. */
+  async #statusByNow(): Promise<Exit> {
+    const known = await withTimeout(CLEARS_UP_WITHIN_MS, this.#container.inspect()).catch(() => undefined)
+    return known?.State.Status === 'exited' ? known.State.ExitCode : undefined
+  }
+
   /** Attached before the start, so that nothing is missed. `over` resolves when the run's streams are. */
   async #attach({ stdout, stderr }: Listeners): Promise<{ readonly closed: Promise<void> }> {
     const stream = await this.#container.attach({ stream: true, stdout: true, stderr: true })
@@ -119,14 +136,6 @@ export class MachineContainer {
     this.#container.modem.demuxStream(stream, sink(stdout), sink(stderr))
     return { closed } // wrapped: an async function would await a bare promise
   }
-}
-
-/** Resolves with the exit status once all output has arrived; undefined: the output ended, but the container did not. */
-async function exitAfterOutput(exited: Promise<Exit>, closed: Promise<void>, outputLagMs: number): Promise<Exit> {
-  const later = (): Promise<undefined> => pause(outputLagMs, undefined, { ref: false })
-  const status = await Promise.race([exited, closed.then(later)])
-  await Promise.race([closed, later()])
-  return status
 }
 
 /** Describes an unexpected end of a container, for the history. @param lines the last lines of its log */
