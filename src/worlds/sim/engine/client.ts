@@ -9,7 +9,7 @@ import { isPrinted, isVariable, nameIn } from '../programs/unknown.ts'
 import type { Container } from './container.ts'
 import { COMMANDS } from './commands.ts'
 import type { Engine } from './engine.ts'
-import { FlagsInvalid } from './flags.ts'
+import { FlagRefused, FlagsInvalid } from './flags.ts'
 
 export interface ClientParts {
   readonly engine: Engine
@@ -63,7 +63,10 @@ export class DockerClient implements Running {
       else this.end(1, `docker: '${name}' is not a docker command.`)
     } catch (error) {
       if (!(error instanceof FlagsInvalid)) throw error
-      this.end(name === 'run' || error.isOfFlag ? 125 : 1, name === 'run' ? `docker: ${error.message}` : error.message)
+      this.end(
+        name === 'run' || error instanceof FlagRefused ? 125 : 1,
+        name === 'run' ? `docker: ${error.message}` : error.message,
+      )
     }
   }
 

@@ -23,12 +23,10 @@ export interface ParsedFlags {
 /** The client does not understand its flags. The message is the client's. */
 export class FlagsInvalid extends Error {
   readonly code = 'FLAGS_INVALID'
-
-  /** Not of an argument: the client has another exit code for that. */
-  get isOfFlag(): boolean {
-    return /^(?:unknown (?:shorthand )?flag|flag needs|invalid argument)/.test(this.message)
-  }
 }
+
+/** It is about a flag, and not an argument: the client has another exit code for that. */
+export class FlagRefused extends FlagsInvalid {}
 
 /** @throws FlagsInvalid */
 export function parseFlags(args: readonly string[], flags: FlagSet): ParsedFlags {
@@ -42,11 +40,11 @@ export function parseFlags(args: readonly string[], flags: FlagSet): ParsedFlags
       else on.delete(name)
       return
     }
-    if (!flags.values.has(name)) throw new FlagsInvalid(`unknown flag: ${shown}`)
+    if (!flags.values.has(name)) throw new FlagRefused(`unknown flag: ${shown}`)
     const given = value ?? left.shift()
-    if (given === undefined) throw new FlagsInvalid(`flag needs an argument: ${shown}`)
+    if (given === undefined) throw new FlagRefused(`flag needs an argument: ${shown}`)
     const expected = isUnknown(given) ? undefined : expectedOf(name, given)
-    if (expected) throw new FlagsInvalid(`invalid argument "${given}" for "${shown}" flag: expected ${expected}`)
+    if (expected) throw new FlagRefused(`invalid argument "${given}" for "${shown}" flag: expected ${expected}`)
     values.set(name, [...(values.get(name) ?? []), given])
   }
   for (let arg = left.shift(); arg !== undefined; arg = left.shift()) {
@@ -79,7 +77,7 @@ function takeShort(
   for (let i = 1; i < arg.length; i++) {
     const letter = arg[i] as string
     const name = Object.hasOwn(flags.short, letter) ? flags.short[letter] : undefined
-    if (name === undefined) throw new FlagsInvalid(`unknown shorthand flag: '${letter}' in ${arg}`)
+    if (name === undefined) throw new FlagRefused(`unknown shorthand flag: '${letter}' in ${arg}`)
     const after = arg.slice(i + 1)
     if (after.startsWith('=')) return take(name, `-${letter}`, after.slice(1))
     if (flags.values.has(name)) return take(name, `-${letter}`, after === '' ? undefined : after)

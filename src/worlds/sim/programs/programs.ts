@@ -18,7 +18,7 @@ import { type App, AppRun } from './app-run.ts'
 import { appOf } from './apps.ts'
 import { isIdle } from './idle.ts'
 import type { Ports } from './ports.ts'
-import { codeOf, type Order, type Place, type Running, type Watcher } from './running.ts'
+import { codeOf, type Order, type Place, programName, type Running, type Watcher } from './running.ts'
 import { timed } from './timed-run.ts'
 import { isUnknown, isVariable } from './unknown.ts'
 import { unwrapped } from './wrappers.ts'
@@ -46,7 +46,7 @@ export function programsOf(parts: ProgramParts): Launch {
   const launch: Launch = (order, place, watcher) => {
     const { argv, image } = order
     const [program = ''] = argv
-    const name = program.slice(program.lastIndexOf('/') + 1)
+    const name = programName(program)
     if (image === undefined && (name === '' || ownSpec(specs, program)?.missing)) return undefined
     const inner = unwrapped(name, order)
     if (inner) {

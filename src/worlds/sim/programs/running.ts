@@ -44,6 +44,9 @@ export interface Order {
   readonly healthMs?: number | undefined
 }
 
+/** `/usr/bin/docker` is `docker`. */
+export const programName = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
+
 /** Where a program runs: the machine itself, or a container on it. */
 export interface Place {
   /** Whether somebody could reach a program there. @param port its own; undefined: it has whichever is asked for */

@@ -9,7 +9,7 @@ import { counted } from './arithmetic.ts'
 import { tested } from './conditions.ts'
 import { type Result, SUCCEEDED } from './flow.ts'
 import { shellOptions } from './options.ts'
-import type { Scope } from './scope.ts'
+import { type Scope, variablesOf } from './scope.ts'
 import { parseScript } from './syntax.ts'
 
 /** No result: it has succeeded. */
@@ -61,11 +61,7 @@ export const BUILT_INS: Readonly<Record<string, BuiltIn>> = {
 }
 
 function count(scope: Scope, args: readonly string[]): Result {
-  const value = counted(args.join(''), {
-    known: scope.variables,
-    others: scope.hasOthers,
-    assign: (name, to) => scope.variables.set(name, to),
-  })
+  const value = counted(args.join(''), variablesOf(scope))
   return { exit: value === undefined ? guessed(0) : exited(value === 0 ? 1 : 0) }
 }
 

@@ -2,10 +2,10 @@
 
 import { commandOf } from '../engine/client.ts'
 import { isIdle } from '../programs/idle.ts'
-import { type Node, withoutAssignments } from './syntax.ts'
+import { programName } from '../programs/running.ts'
+import { type Functions, type Node, partsOf, withoutAssignments } from './syntax.ts'
 
-type Functions = ReadonlyMap<string, Node>
-
+const MORE_THAN_CLEARING: ReadonlySet<Node['kind']> = new Set(['background', 'for', 'function', 'loop'])
 const BRIEF = /^(?:|\[\[?|echo|exit|export|false|local|return|test|trap|true|unset)$/
 const BRIEF_OF_DOCKER = /^(?:container-inspect|image-prune|inspect|kill|network|prune|ps|rm|rmi|stop|system|volume)$/
 
@@ -14,35 +14,15 @@ const MOST_PAUSE_SECONDS = 60
 
 /** Whether it is no more than what people do when their app has ended: `docker rm web; etcdctl rm /web; exit $code`. */
 export function onlyClearsUp(node: Node, functions: Functions): boolean {
-  const all = (...nodes: readonly (Node | undefined)[]): boolean =>
-    nodes.every((each) => !each || onlyClearsUp(each, functions))
-  switch (node.kind) {
-    case 'command': {
-      const argv = withoutAssignments(node.words)
-      const [program = '', ...args] = argv
-      const body = functions.get(program)
-      if (body) return onlyClearsUp(body, without(functions, program))
-      const name = program.slice(program.lastIndexOf('/') + 1)
-      if (name === 'docker') return BRIEF_OF_DOCKER.test(commandOf(argv)[0])
-      return name === 'sleep' ? Number(args[0]) <= MOST_PAUSE_SECONDS : BRIEF.test(name) || isIdle(name, args)
-    }
-    case 'list':
-      return all(node.first, ...node.rest.map((link) => link.node))
-    case 'pipe':
-      return all(...node.nodes)
-    case 'not':
-    case 'subshell':
-      return all(node.node)
-    case 'if':
-      return all(node.condition, node.then, node.otherwise)
-    case 'case':
-      return all(...node.branches.map(({ body }) => body))
-    case 'background':
-    case 'for':
-    case 'function':
-    case 'loop':
-      return false
-  }
+  if (MORE_THAN_CLEARING.has(node.kind)) return false
+  if (node.kind !== 'command') return partsOf(node).every((part) => onlyClearsUp(part, functions))
+  const argv = withoutAssignments(node.words)
+  const [program = '', ...args] = argv
+  const body = functions.get(program)
+  if (body) return onlyClearsUp(body, without(functions, program))
+  const name = programName(program)
+  if (name === 'docker') return BRIEF_OF_DOCKER.test(commandOf(argv)[0])
+  return name === 'sleep' ? Number(args[0]) <= MOST_PAUSE_SECONDS : BRIEF.test(name) || isIdle(name, args)
 }
 
 /** `echo locked; exit 1`, or a function that ends so. */

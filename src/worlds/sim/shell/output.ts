@@ -1,6 +1,6 @@
 // What a part of a script prints, where that can be told without running anything: `$(docker ps -q)`, `docker ps | grep -q web`.
 
-import type { Output } from '../programs/running.ts'
+import { type Output, programName } from '../programs/running.ts'
 import { isUnknown } from '../programs/unknown.ts'
 import { counted } from './arithmetic.ts'
 import type { Node } from './syntax.ts'
@@ -61,7 +61,7 @@ const printed = (...lines: readonly string[]): Output => ({ lines, code: 0 })
 
 function printedBy(argv: readonly string[], around: Surroundings, input?: readonly string[]): Output | undefined {
   const [program = '', ...args] = argv
-  const name = program.slice(program.lastIndexOf('/') + 1)
+  const name = programName(program)
   const others = COLUMNS.find(([command]) => command.test([name, ...args].join(' ')))?.[1]
   if (others) return input && printed(...input.map((line) => line.replace(others, '')))
   if (name === 'docker') return around.asked(argv)

@@ -2,6 +2,7 @@
 //
 // Source: POSIX.1-2017, XCU 2.5, "Parameters and Variables", and 2.12, "Shell Execution Environment".
 
+import type { Numbers } from './arithmetic.ts'
 import { Jobs, SHELL_ID } from './jobs.ts'
 import type { Node } from './syntax.ts'
 
@@ -34,8 +35,15 @@ export const copyOf = (scope: Scope): Scope => ({
   jobs: new Jobs(scope.jobs),
 })
 
+/** As words and sums read and set them. */
+export const variablesOf = (scope: Scope): Numbers => ({
+  known: { get: (name) => parameterOf(scope, name) },
+  assign: (name, value) => scope.variables.set(name, value),
+  others: scope.hasOthers,
+})
+
 /** What follows `$`. Undefined: nothing has set it. */
-export function parameterOf({ args, lastJob, status, variables }: Scope, name: string): string | undefined {
+function parameterOf({ args, lastJob, status, variables }: Scope, name: string): string | undefined {
   switch (name) {
     case '?':
       return `${status}`

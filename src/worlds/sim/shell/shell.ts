@@ -12,7 +12,7 @@ import { type Commands, type Done, Flow, type Result, type RunMode, SUCCEEDED } 
 import { isIdle, isIdleLoop } from './idle-loop.ts'
 import { type Job, SHELL_ID } from './jobs.ts'
 import { outputOf } from './output.ts'
-import { copyOf, parameterOf, type Scope } from './scope.ts'
+import { copyOf, type Scope, variablesOf } from './scope.ts'
 import { ASSIGNMENT, type Node, parseScript, withoutAssignments } from './syntax.ts'
 import { expanded, substitutionsIn } from './words.ts'
 
@@ -86,9 +86,7 @@ export class Shell implements Commands {
   expanded(word: string): readonly string[] {
     if (/^"\$(?:@|\{@\})"$/.test(word)) return this.scope.args.slice(1)
     return expanded(word, {
-      known: { get: (name) => parameterOf(this.scope, name) },
-      assign: (name, value) => this.scope.variables.set(name, value),
-      others: this.scope.hasOthers,
+      ...variablesOf(this.scope),
       outputOf: (script) => {
         const node = parseScript(script)
         return this.#printed.get(script) ?? (node && this.outputOf(node)?.lines)

@@ -31,6 +31,34 @@ export interface Link {
   readonly node: Node
 }
 
+/** Their bodies, by their names. */
+export type Functions = ReadonlyMap<string, Node>
+
+/** What stands directly within a node. */
+export function partsOf(node: Node): readonly Node[] {
+  switch (node.kind) {
+    case 'command':
+      return []
+    case 'list':
+      return [node.first, ...node.rest.map((link) => link.node)]
+    case 'pipe':
+      return node.nodes
+    case 'not':
+    case 'subshell':
+    case 'background':
+      return [node.node]
+    case 'loop':
+      return [node.condition, node.body]
+    case 'for':
+    case 'function':
+      return [node.body]
+    case 'if':
+      return [node.condition, node.then, ...(node.otherwise ? [node.otherwise] : [])]
+    case 'case':
+      return node.branches.flatMap(({ body }) => body ?? [])
+  }
+}
+
 export const ASSIGNMENT = /^([A-Za-z_]\w*)(\+?)=(.*)$/s
 
 /** Of a command's words those that say what is run: `A=b app -v` has two. */
