@@ -111,7 +111,18 @@ describe('seatrial hunt --around', () => {
     const platform = path('../platforms/seeded-bugs/unlock-by-stranger.ts')
     expect(seatrial('run', 'miss.json', '--platform', platform, '--out', 'runs/held').status).toBe(0)
     rmSync(join(folder, 'runs/held/history.jsonl')) // as people do with what is large
-    const { status, stdout } = seatrial('hunt', '--around', 'runs', '--seed', '1', '--first', '--out', 'found')
+    const budget = ['--runs', '128', '--seconds', '600']
+    const { status, stdout } = seatrial(
+      'hunt',
+      '--around',
+      'runs',
+      '--seed',
+      '1',
+      '--first',
+      ...budget,
+      '--out',
+      'found',
+    )
     expect(stdout).toMatch(/^around +1 schedule, on .*unlock-by-stranger\.ts$/m)
     expect(status).toBe(1)
     const { schedule, hunt } = parseResult(readFileSync(join(folder, 'found/result.json'), 'utf8'))
