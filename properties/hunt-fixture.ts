@@ -13,19 +13,23 @@ const misdeeds: Readonly<Record<string, () => void>> = {
   'forgets a promise': () => void Promise.reject(new Error('nobody waits')),
   'leaves a timer': () => void setInterval(() => {}, 1_000),
   kills: () => process.kill(process.pid, 'SIGKILL'),
+  // as Ctrl-Z does, for longer than a program may compute
+  'is held up once': () => void (boots === 4 && Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0)),
+  'throws once': () => {
+    if (boots === 4) throw new Error('only this once')
+  },
   computes: () => {
     for (let sum = 0; ; sum++) Math.fround(sum)
   },
 }
 
-let begun = false
+let boots = 0
 
 const platform: Platform = {
   ...reference,
   name: 'misbehaves',
   *lockDaemon(context, notices) {
-    if (!begun) writeSync(2, 'a trial is under way\n')
-    begun = true
+    if (++boots === 1) writeSync(2, 'a trial is under way\n')
     misdeeds[process.env['MISDEED'] ?? '']?.()
     yield* reference.lockDaemon(context, notices)
   },

@@ -98,10 +98,17 @@ describe('a platform', () => {
     expect(violatedBy(resultIn(out).judgement)).toContain('no-crash')
   })
 
+  test('that breaks a promise only once fails the hunt, which says that it is flaky', async () => {
+    const { code, output, out } = await hunt('flaky', 1, undefined, 'throws once')
+    expect(output).toMatch(/^found +no-crash, in run \d+; flaky\n.*VIOLATED .*only this once.* This is flaky: /m)
+    expect([code, resultIn(out).origin?.flaky]).toEqual([1, true])
+  })
+
   test.each([
     ['exits by name', 1, /crashed at .*: it ended its process: process\.exit\(0\)/],
     ['exits later', 1, /process crashed at .*: it ended its process: process\.exit\(0\)/],
     ['leaves a timer', 0, /HOLDS/],
+    ['is held up once', 0, /HOLDS/],
   ])('that %s gets its verdict from a run, which ends with %d', async (misdeed, code, says) => {
     const end = await misbehaving(['run', 'talk/tripledouble'], misdeed, undefined, misdeed)
     expect(end).toMatchObject({ code, output: expect.stringMatching(says) })

@@ -5,8 +5,9 @@ import { syncBuiltinESMExports } from 'node:module'
 import { setImmediate, setTimeout } from 'node:timers/promises'
 import { types } from 'node:util'
 import { Script } from 'node:vm'
+import { HeldUp } from '../worlds/held-up.ts'
 import { simWorld } from '../worlds/sim/sim-world.ts'
-import type { InstantWorld, World } from '../worlds/world.ts'
+import type { InstantWorld, Trial, World } from '../worlds/world.ts'
 import { onBusyMachine } from './busy.ts'
 import { stackOf } from './exit.ts'
 import { processCrashed } from './process-crashed.ts'
@@ -65,18 +66,34 @@ const home = new Script('globalThis').runInThisContext() as object
 
 let sampler: Sampler | undefined
 
-function within(stretch: () => void): { readonly at: string | undefined } | undefined {
+/** A stretch that has had less of a processor than this may just have been held up: by Ctrl-Z, by `nice`, by a container's limit. */
+const COMPUTED_MS = 1_000
+
+/** So often a trial is begun again for that, each time with twice the patience. Then it is a program that blocks its thread. */
+const MOST_HELD_UP = 2
+
+function computedMs(): number {
+  const { user, system } = process.threadCpuUsage()
+  return (user + system) / 1_000
+}
+
+/** @throws HeldUp */
+function within({ heldUp }: Trial, stretch: () => void): { readonly at: string | undefined } | undefined {
   sampler ??= new Sampler()
   Object.assign(home, { [STRETCH]: stretch })
-  const timeout = longestStretchMs()
+  const timeout = longestStretchMs() * 2 ** (heldUp ?? 0)
+  const before = computedMs()
   try {
     script.runInThisContext({ timeout })
     return undefined
   } catch (error) {
     if (!(types.isNativeError(error) && 'code' in error && error.code === 'ERR_SCRIPT_EXECUTION_TIMEOUT')) throw error
+    if (heldUp !== undefined && heldUp < MOST_HELD_UP && computedMs() - before < COMPUTED_MS) throw new HeldUp()
     return { at: sampler.standsIn(timeout) }
   }
 }
+
+const bounded = (trial: Trial): Trial => ({ ...trial, within: within.bind(undefined, trial) })
 
 /** The simulation, for the reference: it neither ends this process nor computes for ever. */
 export const trustedSim: World = {
@@ -93,7 +110,7 @@ export const boundedSim: InstantWorld = {
     const note = (error: unknown): void => void (stray ??= stackOf(error))
     process.on('uncaughtException', note)
     try {
-      const recording = await trustedSim.run({ ...trial, within }, signal)
+      const recording = await trustedSim.run(bounded(trial), signal)
       await straysHappen()
       if (stray === undefined) return recording
       return { ...recording, events: [...recording.events, processCrashed(stray, recording.endedAt)] }
@@ -101,7 +118,7 @@ export const boundedSim: InstantWorld = {
       process.off('uncaughtException', note)
     }
   },
-  runNow: (trial) => simWorld.runNow({ ...trial, within }),
+  runNow: (trial) => simWorld.runNow(bounded(trial)),
 }
 
 /** The same, in a process that is somebody else's between two trials. */

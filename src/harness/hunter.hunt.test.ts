@@ -46,6 +46,23 @@ test.each([
   expect(played).toBe(runs)
 })
 
+test.each([
+  ['the next time', 0],
+  ['once it is shrunk', 2],
+])('a find that does not show %s is handed over as it was found', (_, shownAgain) => {
+  let left = Infinity
+  const world: InstantWorld = {
+    ...simWorld,
+    runNow: (trial) =>
+      simWorld.runNow(trial.platform === keepsItsSlot && left-- <= 0 ? { ...trial, platform: reference } : trial),
+  }
+  const schedule = { ...short, tuning: QUICK, steps: [...short.steps, ...short.steps] }
+  const hunter = new Hunter({ world, platform: keepsItsSlot, clock: () => 0 })
+  const hit = hunter.look(schedule, new Tally())
+  left = shownAgain
+  expect(hit && hunter.shrink(hit, 'locks-drain')).toMatchObject({ minimal: hit?.tried, flaky: true })
+})
+
 test('a find whose runs are long is shrunk in fewer of them', () => {
   const note = { source: 'world', kind: 'unit.assumed', machine: 'm0', unit: 'a.service', program: 'b' } as const
   const long: InstantWorld = {

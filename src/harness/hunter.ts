@@ -11,7 +11,7 @@ import type { Tally } from './hunt-tally.ts'
 import { judge, violatedBy } from './judge.ts'
 import { needsMoreTime, withMoreTime } from './second-look.ts'
 import { Shrinker, type ShrinkerOptions } from './shrinker.ts'
-import { runTrialNow, type Tried } from './trial.ts'
+import { runTrialNow, standsStill, type Tried } from './trial.ts'
 
 export interface HunterOptions extends ScheduleOptions, ShrinkerOptions {
   /** Looks for this invariant's violation alone; absent: for any. */
@@ -42,6 +42,8 @@ export interface Hit {
 export interface Shrunk {
   readonly minimal: Timed
   readonly shrink: { readonly runs: number; readonly ms: number }
+  /** Played once more, a schedule did not break the promise again: `minimal` is the run that was found. */
+  readonly flaky?: true
 }
 
 export class Hunter {
@@ -91,13 +93,17 @@ export class Hunter {
   shrink({ tried }: Hit, invariant: string): Shrunk {
     const { clock, topology, startsAt, units, around } = this.#options
     const began = clock()
+    const isBrokenIn = ({ judgement }: Tried): boolean => violatedBy(judgement).includes(invariant)
+    const flaky = (): Shrunk => ({ minimal: tried, shrink: { runs: 0, ms: clock() - began }, flaky: true })
+    if (!standsStill(tried) && !isBrokenIn(this.#run(tried.schedule))) return flaky()
     const { schedule, runs } = new Shrinker(tried, invariant, this.#options).shrink({
       keepTopology: (topology ?? around) !== undefined,
       anyDay: topology !== undefined && startsAt === undefined,
       keepFiles: (units ?? around) !== undefined,
     })
     const shrink = { runs, ms: clock() - began }
-    return { minimal: schedule === tried.schedule ? tried : this.#run(schedule), shrink }
+    const minimal = schedule === tried.schedule ? tried : this.#run(schedule)
+    return isBrokenIn(minimal) ? { minimal, shrink } : flaky()
   }
 
   /** Runs it; or, where its history is flooded, one that ends where a promise breaks, and else where patience does. */

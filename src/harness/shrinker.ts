@@ -16,7 +16,7 @@ import { Flood, mostEventsOf, recordAtMost } from './flood.ts'
 import { isBroken, judge, type OwnPromises, violatedBy } from './judge.ts'
 import { bringsUnit } from './minimise/fleet.ts'
 import { minimise, type Minimised, type MinimiseOptions } from './minimise/minimise.ts'
-import { runTrialNow, type Tried } from './trial.ts'
+import { runTrialNow, standsStill, type Tried } from './trial.ts'
 
 export interface ShrinkerOptions extends OwnPromises, Pick<ScheduleOptions, 'without'> {
   readonly world: InstantWorld
@@ -115,8 +115,7 @@ export class Shrinker {
 
   #isOver(): boolean {
     const { clock, stop = () => false } = this.#options
-    const standsStill = this.#find.recording.events.at(-1)?.kind === 'program.crashed'
-    return stop() || this.#events > MOST_EVENTS || (standsStill && clock() - this.#began > STANDSTILL_MS)
+    return stop() || this.#events > MOST_EVENTS || (standsStill(this.#find) && clock() - this.#began > STANDSTILL_MS)
   }
 }
 

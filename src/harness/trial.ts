@@ -6,6 +6,7 @@ import type { Judgement } from '../invariants/verdict.ts'
 import type { Platform } from '../machine/platform.ts'
 import type { Schedule } from '../schedule/schedule.ts'
 import type { InstantWorld, Recording, Trial, World } from '../worlds/world.ts'
+import { Attempts } from './attempts.ts'
 import { conduct, type Conducting } from './conductor.ts'
 import { judge, type OwnPromises } from './judge.ts'
 import { withMeasuredApps } from './measured-apps.ts'
@@ -16,6 +17,9 @@ export interface Tried {
   readonly recording: Recording
   readonly judgement: Judgement
 }
+
+/** Whether a program has kept the trial from going on. To play such a one takes seconds. */
+export const standsStill = ({ recording }: Tried): boolean => recording.events.at(-1)?.kind === 'program.crashed'
 
 export interface TrialOptions extends OwnPromises {
   /** Gives the trial up; what it started is taken away first. */
@@ -33,8 +37,11 @@ export async function runTrial(
   { signal, onEvent, orders, ...own }: TrialOptions = {},
 ): Promise<Tried> {
   const isReal = world.name === 'docker'
-  const trial = { ...trialOf(schedule, platform, { orders, tellsLate: isReal }), ...(onEvent ? { onEvent } : {}) }
-  const recording = await world.run(trial, signal)
+  const trial = (): Trial => trialOf(schedule, platform, { orders, tellsLate: isReal })
+  // orders are given only once
+  const recording = await (orders
+    ? world.run({ ...trial(), ...(onEvent && { onEvent }) }, signal)
+    : record(world, trial, onEvent, signal))
   const played = orders ? orders.asPlayed(schedule, recording.endedAt) : schedule
   return tried(isReal ? withMeasuredApps(played, recording.events) : played, recording, own)
 }
@@ -44,8 +51,25 @@ export function runTrialNow(world: InstantWorld, schedule: Schedule, platform: P
 }
 
 /** Runs it, and leaves the judging to the caller. */
-export const recordNow = (world: InstantWorld, schedule: Schedule, platform: Platform, onEvent?: Listener): Recording =>
-  world.runNow({ ...trialOf(schedule, platform), ...(onEvent && { onEvent }) })
+export function recordNow(world: InstantWorld, schedule: Schedule, platform: Platform, onEvent?: Listener): Recording {
+  for (const attempts = new Attempts(onEvent); ;) {
+    try {
+      return world.runNow({ ...trialOf(schedule, platform), ...attempts.next() })
+    } catch (error) {
+      attempts.failed(error)
+    }
+  }
+}
+
+async function record(world: World, trial: () => Trial, onEvent?: Listener, signal?: AbortSignal): Promise<Recording> {
+  for (const attempts = new Attempts(onEvent); ;) {
+    try {
+      return await world.run({ ...trial(), ...attempts.next() }, signal)
+    } catch (error) {
+      attempts.failed(error)
+    }
+  }
+}
 
 const trialOf = (schedule: Schedule, platform: Platform, conducting: Conducting = {}): Trial => ({
   topology: schedule.topology,

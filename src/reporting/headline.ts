@@ -11,6 +11,10 @@ import { tried } from './tried.ts'
 
 const LONGEST = 400
 
+const FLAKY =
+  'This is flaky: played once more, the schedule did not break that promise. ' +
+  'The platform may keep something from one trial to the next, or use Date, Math.random or timers.'
+
 export const VERDICT_WORDS: Readonly<Record<RunResult['judgement']['verdict'], string>> = {
   holds: 'holds',
   violated: 'violated',
@@ -24,7 +28,7 @@ export const VERDICT_SIGNS: typeof VERDICT_WORDS = { holds: 'âœ”', violated: 'âœ
 export function headline(result: RunResult): string {
   switch (result.judgement.verdict) {
     case 'violated':
-      return violated(result)
+      return result.origin?.flaky ? `${violated(result)} ${FLAKY}` : violated(result)
     case 'harness-fault':
       return harnessFault(result)
     case 'undecided':

@@ -97,6 +97,7 @@ const origin = z.object({
   invariant: z.string().exactOptional(),
   fingerprint: z.string().exactOptional(),
   times: z.number().exactOptional(),
+  flaky: z.literal(true).exactOptional(),
 })
 
 const resultSchema: z.ZodType<RunResult> = z.object({

@@ -20,6 +20,8 @@ export interface Origin {
   readonly fingerprint?: string
   /** How many of the hunt's schedules showed this bug. */
   readonly times?: number
+  /** Its schedule did not break the promise each time that it was played. */
+  readonly flaky?: true
 }
 
 /** One bug that a hunt found, in brief. Its run is a result of its own. */

@@ -115,8 +115,10 @@ async function huntInTime(platform: Platform, options: ToHoldOptions, at: string
     }),
   )
   switch (outcome.kind) {
-    case 'found':
-      throw await failed(platform, { tried: outcome.minimal, origin: { seed, run: outcome.run }, out }, at, time)
+    case 'found': {
+      const { minimal, run, flaky } = outcome
+      throw await failed(platform, { tried: minimal, origin: { seed, run, ...(flaky && { flaky }) }, out }, at, time)
+    }
     case 'harness-fault':
       throw await failed(platform, { tried: outcome.tried, origin: { seed, run: outcome.run }, out }, at, time)
     case 'held': {

@@ -267,6 +267,8 @@ export interface Trial extends Setting {
    * trace, if that is known. Absent: nothing stops a program that computes for ever.
    */
   readonly within?: (stretch: () => void) => { readonly at: string | undefined } | undefined
+  /** How often it was begun before, and ended in `HeldUp`. Absent: it cannot be begun again. */
+  readonly heldUp?: number
   /** What `run` of the simulation waits for after each such part, so that its signal can be heard. Absent: it never waits. */
   readonly between?: () => Promise<void>
 }

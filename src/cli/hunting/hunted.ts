@@ -43,9 +43,10 @@ export function huntedOf(outcome: HuntOutcome, ended: HuntEnd, job: HuntJob, abo
 function runsOf(outcome: HuntOutcome, seed: number, about: AboutHunt): readonly RunResult[] {
   const result = (tried: Timed, origin?: Origin): RunResult =>
     resultOf(tried, { ...about, wallMs: tried.wallMs, ...(origin && { origin }) })
-  const bug = ({ minimal, run, original, shrink, invariant, times = 1, fingerprint }: Caught): RunResult => {
+  const bug = (caught: Caught): RunResult => {
+    const { minimal, run, original, shrink, invariant, times = 1, fingerprint, flaky } = caught
     const shrunk = { fromSteps: original.steps.length, runs: shrink.runs, ms: Math.round(shrink.ms) }
-    const origin = { seed, run, shrunk, drawn: original, invariant, times }
+    const origin = { seed, run, shrunk, drawn: original, invariant, times, ...(flaky && { flaky }) }
     return result(minimal, { ...origin, ...(fingerprint !== undefined && { fingerprint }) })
   }
   switch (outcome.kind) {

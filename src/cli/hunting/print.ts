@@ -29,13 +29,11 @@ export function printHunt(
       if (tally.covered) print(`${paint.dim('whole')}    ${coverage(tally.covered, sought)}`)
       break
     case 'found': {
-      const { run = 0, invariant = '', shrunk = { fromSteps: 0, runs: 0, ms: 0 } } = result.origin ?? {}
+      const { run = 0, invariant = '', shrunk = { fromSteps: 0, runs: 0, ms: 0 }, flaky } = result.origin ?? {}
       const steps = `${shrunk.fromSteps} steps to ${result.schedule.steps.length}`
       const after = quiet === undefined ? `, after ${seconds(tally.ms)}` : ''
-      print(
-        `${paint.red('found')}    ${invariant}, in run ${run}${after}; ` +
-          `shrunk from ${steps} in ${shrunk.runs} runs, ${seconds(shrunk.ms)}`,
-      )
+      const how = flaky ? 'flaky' : `shrunk from ${steps} in ${shrunk.runs} runs, ${seconds(shrunk.ms)}`
+      print(`${paint.red('found')}    ${invariant}, in run ${run}${after}; ${how}`)
       print(render(result, 'terminal').trimEnd())
       if (quiet !== undefined) print(`${paint.dim('hunted')}   ${describe(tally)}`)
       break

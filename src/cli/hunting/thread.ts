@@ -11,7 +11,7 @@ import { Neighbourhood } from '../../harness/around/neighbourhood.ts'
 import { BATCH, Batches } from '../../harness/draws.ts'
 import { type HuntOptions, YIELD_MS } from '../../harness/hunt.ts'
 import { type HuntTally, Tally } from '../../harness/hunt-tally.ts'
-import type { Tried } from '../../harness/trial.ts'
+import { standsStill, type Tried } from '../../harness/trial.ts'
 import { type Hit, Hunter, type HunterOptions, type Shrunk, type Timed } from '../../harness/hunter.ts'
 import { everyOne } from '../../harness/small-scope/clusters.ts'
 import type { OwnPromises } from '../../harness/judge.ts'
@@ -112,8 +112,7 @@ async function work({ job, cells }: ThreadData): Promise<void> {
     const { judgement, recording } = hit.tried
     const { fingerprint = '' } = causeOf(judgement, recording.events, job.invariant) ?? {}
     // a platform that does not come back would take the time of all that is left
-    const standsStill = recording.events.at(-1)?.kind === 'program.crashed'
-    const ends = quiet === undefined || hit.invariant === undefined || standsStill
+    const ends = quiet === undefined || hit.invariant === undefined || standsStill(hit.tried)
     shared.found(run, ends)
     if (!ends && told.has(fingerprint)) tell({ kind: 'again', run, fingerprint })
     else tell({ kind: 'found', found: { ...hit, run, fingerprint, ends } })
