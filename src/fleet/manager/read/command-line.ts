@@ -101,3 +101,16 @@ export function expandedArgv(
     }),
   ]
 }
+
+/** The variables that a command names, and that stand for nothing since nobody has set them. */
+export function unsetIn(
+  { argv, expandsVariables }: CommandLine,
+  environment: Readonly<Record<string, string>>,
+): readonly string[] {
+  const named = (expandsVariables ? argv.slice(1) : []).flatMap((word) =>
+    Array.from(word.matchAll(/\$\$|\$\{([A-Za-z_]\w*)\}|^\$([A-Za-z_]\w*)$/g), ([, braced, alone]) => braced ?? alone),
+  )
+  return [...new Set(named)].filter(
+    (name): name is string => name !== undefined && name !== 'MAINPID' && !Object.hasOwn(environment, name),
+  )
+}

@@ -6,7 +6,7 @@ import { now, type Program } from '../../../runtime/operation.ts'
 import { isThere } from '../machine-files.ts'
 import type { SystemdState } from '../manager.ts'
 import { type Exit, feedsWatchdog, type ProcessRole, type Signal } from '../processes.ts'
-import { type CommandLine, expandedArgv } from '../read/command-line.ts'
+import { type CommandLine, expandedArgv, unsetIn } from '../read/command-line.ts'
 import type { ServiceDefinition } from '../read/definition.ts'
 import { assignments } from '../read/environment-file.ts'
 import type { Service, ServiceType } from '../read/service.ts'
@@ -189,7 +189,7 @@ export class ServiceStart {
     if (!process.exit) return false
     const resultOf = role === 'condition' ? resultOfCondition : resultOfCommand
     const result = command.ignoresFailure ? 'success' : resultOf(process.exit, clean)
-    this.#note(result, wordsFor(command, process.exit))
+    this.#note(result, this.#whyEnded(command, process.exit))
     return result === 'success'
   }
 
@@ -240,8 +240,14 @@ export class ServiceStart {
 
   #noteMain({ exit }: UnitProcess, command: CommandLine): void {
     if (exit && !command.ignoresFailure) {
-      this.#note(resultOfDaemon(exit, this.#service.clean), wordsFor(command, exit))
+      this.#note(resultOfDaemon(exit, this.#service.clean), this.#whyEnded(command, exit))
     }
+  }
+
+  /** A variable that is not set is often the cause, and the program cannot know of it. */
+  #whyEnded(command: CommandLine, exit: Exit): string {
+    const unset = this.#hasOtherVariables ? [] : unsetIn(command, this.#environment)
+    return wordsFor(command, exit) + (unset.length === 0 ? '' : ` (not set: ${unset.join(', ')})`)
   }
 
   #note(result: Result, says: string): void {
