@@ -39,6 +39,19 @@ test('a unit is taken whichever step brings its file', async () => {
   expect((await clusterOf(file)).unitFiles).toEqual([{ name: 'web.service', text }])
 })
 
+test('a unit need not run where no step starts it, or the file says so', async () => {
+  const step = { when: { at: 0 }, do: 'start-unit', machine: 'm0', file: '[Service]\nExecStart=/bin/false\n' }
+  const steps = ['a', 'b', 'c'].map((name) => ({
+    ...step,
+    unit: `${name}.service`,
+    ...(name === 'b' && { do: 'submit-unit' }),
+  }))
+  const more = { steps, expect: { violated: [], notRunning: ['c.service'] } }
+  const file = join(folder, 'excused.json')
+  writeFileSync(file, JSON.stringify({ seatrial: 'schedule', version: 1, seed: 1, ...own, ...more }))
+  expect((await clusterOf(file)).needNotRun).toEqual(['b.service', 'c.service'])
+})
+
 test('the day is drawn where windows go by it, and one that is given may leave them shut', () => {
   const window = { start: 'Sun 2:00', length: '1h' }
   const topology = { machines: machines.map((machine, index) => (index === 0 ? machine : { ...machine, window })) }

@@ -9,6 +9,7 @@ import { hasHours, spansOf, startOf } from '../machine/window.ts'
 import { count } from '../reporting/time-words.ts'
 import type { Pace } from '../schedule/arbitrary.ts'
 import { pacedFor } from '../schedule/own-times.ts'
+import type { Schedule } from '../schedule/schedule.ts'
 import { unitsOf } from '../schedule/with-units.ts'
 import { UsageError } from './exit.ts'
 import { readSchedule, readSetting } from './files.ts'
@@ -27,6 +28,8 @@ export interface OwnCluster extends Omit<Partial<Setting>, 'topology'> {
   readonly topology: Topology
   /** The units that its file brings. */
   readonly unitFiles?: readonly DrawnUnit[] | undefined
+  /** Those of them that its steps do not start, or do not expect to run. */
+  readonly needNotRun?: readonly string[] | undefined
 }
 
 /** As above, with what a file says beside the machines: its times, its calendar, its apps, its units. */
@@ -38,8 +41,16 @@ export async function clusterOf(text: string): Promise<OwnCluster> {
   }
   const { topology, tuning, startsAt, apps, steps } = await readSetting(text)
   const brings = steps.some((step) => 'file' in step)
-  const units = brings && hasFleet(topology) ? unitsOf(await readSchedule(text)) : []
-  return { topology, tuning, startsAt, apps, ...(units.length > 0 && { unitFiles: units }) }
+  const units = brings && hasFleet(topology) ? unitsBrought(await readSchedule(text)) : {}
+  return { topology, tuning, startsAt, apps, ...units }
+}
+
+function unitsBrought(schedule: Schedule): Pick<OwnCluster, 'unitFiles' | 'needNotRun'> {
+  const unitFiles = unitsOf(schedule)
+  const mustRun = new Set(schedule.steps.flatMap((step) => (step.do === 'start-unit' ? [step.unit] : [])))
+  for (const name of schedule.expect?.notRunning ?? []) mustRun.delete(name)
+  const needNotRun = unitFiles.map(({ name }) => name).filter((name) => !mustRun.has(name))
+  return { ...(unitFiles.length > 0 && { unitFiles }), ...(needNotRun.length > 0 && { needNotRun }) }
 }
 
 /** What a hunt makes of a cluster's file, as one line. */

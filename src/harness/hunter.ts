@@ -95,14 +95,14 @@ export class Hunter {
     const began = clock()
     const isBrokenIn = ({ judgement }: Tried): boolean => violatedBy(judgement).includes(invariant)
     const flaky = (): Shrunk => ({ minimal: tried, shrink: { runs: 0, ms: clock() - began }, flaky: true })
-    if (!standsStill(tried) && !isBrokenIn(this.#run(tried.schedule))) return flaky()
+    if (!standsStill(tried) && !isBrokenIn(this.play(tried.schedule))) return flaky()
     const { schedule, runs } = new Shrinker(tried, invariant, this.#options).shrink({
       keepTopology: (topology ?? around) !== undefined,
       anyDay: topology !== undefined && startsAt === undefined,
       keepFiles: (units ?? around) !== undefined,
     })
     const shrink = { runs, ms: clock() - began }
-    const minimal = schedule === tried.schedule ? tried : this.#run(schedule)
+    const minimal = schedule === tried.schedule ? tried : this.play(schedule)
     return isBrokenIn(minimal) ? { minimal, shrink } : flaky()
   }
 
@@ -117,12 +117,13 @@ export class Hunter {
       return { schedule, recording, judgement, wallMs: clock() - began }
     }
     const shorter = endedEarly(schedule, recording, this.#options)
-    const found = shorter && this.#hit(this.#run(shorter))?.tried
+    const found = shorter && this.#hit(this.play(shorter))?.tried
     if (found) return found
-    return patience < PATIENCE ? this.#runToItsFind(schedule, PATIENCE) : this.#run(endedThere(schedule, recording))
+    return patience < PATIENCE ? this.#runToItsFind(schedule, PATIENCE) : this.play(endedThere(schedule, recording))
   }
 
-  #run(schedule: Schedule): Timed {
+  /** Runs it as it is, and does not count it. */
+  play(schedule: Schedule): Timed {
     const { world, platform, clock, onTrial } = this.#options
     onTrial?.(schedule)
     const began = clock()

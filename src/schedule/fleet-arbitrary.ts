@@ -35,7 +35,8 @@ function withSpare(topology: Topology): Topology {
   return { machines: [...topology.machines, spare] }
 }
 
-const inZones = ({ machines }: Topology, zones: readonly string[], wanted: Units['metadata']): Topology => ({
+/** Its workers run units, and take turns in having what those ask for. */
+export const inZones = ({ machines }: Topology, zones: readonly string[], wanted: Units['metadata']): Topology => ({
   machines: machines.map((machine, index) =>
     machine.roles.includes('worker')
       ? { ...machine, fleet: { metadata: { zone: zones[index] ?? 'a', ...turnOf(index, wanted) } } }

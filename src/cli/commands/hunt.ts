@@ -86,11 +86,11 @@ export async function huntCommand(options: HuntCommandOptions, command?: Command
     throw new UsageError(`--units: no machine would run them, ${own ? WITH_FLEET : 'since --fleet is never'}`)
   }
   refuseShard(options)
-  if (own && unitFiles && options.units !== undefined) {
-    const idle = (await import('../hunting/calm-trial.ts')).notRunning(own, unitFiles)
+  if (unitFiles && options.units !== undefined) {
+    const idle = (await import('../hunting/calm-trial.ts')).notRunning({ ...own, unitFiles, needNotRun: [] })
     const why = `without any fault, ${printableLine(idle?.why ?? '')}`
     if (idle?.isAll) throw new UsageError(`--units: ${why}`)
-    if (idle) warn(`${paint.yellow('undecided')} ${why}`)
+    if (idle) warn(`${paint.yellow('untried')}  ${why}`)
   }
   const around = options.around && (await readAround(options.around, options.platform))
   const given = around?.schedules.length ?? 0
@@ -118,6 +118,7 @@ export async function huntCommand(options: HuntCommandOptions, command?: Command
     ...(without && { without }),
     ...own,
     unitFiles,
+    ...(options.units !== undefined && { needNotRun: undefined }),
   } as const
   if (campaign && queue !== undefined) {
     const hasSeed = options.seed !== undefined

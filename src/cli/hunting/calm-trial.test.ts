@@ -8,7 +8,24 @@ const db = { name: 'db.service', text: `${web.text}[X-Fleet]\nMachineMetadata=ro
 
 test('a unit that no machine takes is named before a hunt, and whether others run', () => {
   const why = expect.stringMatching(/^db\.service has not run: no machine can take it/)
-  expect(notRunning({ topology }, [web])).toBeUndefined()
-  expect(notRunning({ topology }, [web, db])).toEqual({ why, isAll: false })
-  expect(notRunning({ topology }, [db])).toEqual({ why, isAll: true })
+  expect(notRunning({ topology, unitFiles: [web] })).toBeUndefined()
+  expect(notRunning({ topology, unitFiles: [web, db] })).toEqual({ why, isAll: false })
+  expect(notRunning({ topology, unitFiles: [db] })).toEqual({ why, isAll: true })
+})
+
+const served = (name: string, flags: string) => ({
+  name,
+  text: `[Service]\nExecStart=/usr/bin/docker run --rm ${flags} nginx\n`,
+})
+
+test('without a cluster each unit has a machine that suits it, and none is in another’s way', () => {
+  const rivals = ['a', 'b', 'c', 'd'].map((name) => served(`${name}.service`, '-p 80:80'))
+  expect(notRunning({ unitFiles: [db, web, ...rivals] })).toBeUndefined()
+  expect(notRunning({ topology, unitFiles: rivals })?.why).toContain('port is already allocated')
+})
+
+test('a unit that fails is named with the variables that it lacks, unless it need not run', () => {
+  const unitFiles = [web, served('a.service', '-m ${MEMORY} -e A=$${B} -e C=$D $OPTIONS')]
+  expect(notRunning({ unitFiles })?.why).toMatch(/^a\.service failed .*"-m" flag.* \(not set: MEMORY, OPTIONS\)$/)
+  expect(notRunning({ unitFiles, needNotRun: ['a.service'] })).toBeUndefined()
 })

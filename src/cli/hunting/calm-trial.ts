@@ -1,15 +1,19 @@
-// Before a hunt with one's own units on one's own cluster: do they run at all? Schedules in which one does not are undecided, and
-// the hunt would not say why.
+// Of a hunt with one's own units: do they run at all? Schedules in which one does not are undecided, and those that do not start it
+// hold, which would be the hunt's verdict.
 
+import { instancesOf, ownUnits } from '../../actions/unit-pool.ts'
 import type { DrawnUnit } from '../../actions/units-arbitrary.ts'
-import { runTrialNow } from '../../harness/trial.ts'
+import { runTrialNow, type Tried } from '../../harness/trial.ts'
 import { steadyState } from '../../invariants/fleet/steady-state.ts'
 import { whyNotRun } from '../../invariants/fleet/why-not-run.ts'
 import { eventsOf } from '../../invariants/history/kinds.ts'
 import { type View, viewOf } from '../../invariants/history/view.ts'
 import { reference } from '../../machine/reference.ts'
+import type { Topology } from '../../machine/topology.ts'
 import { REALISTIC } from '../../machine/tuning.ts'
-import { fleetTimes } from '../../schedule/fleet-arbitrary.ts'
+import { cluster } from '../../schedule/arbitrary.ts'
+import { fleetTimes, inZones } from '../../schedule/fleet-arbitrary.ts'
+import type { Schedule } from '../../schedule/schedule.ts'
 import { withUnits } from '../../schedule/with-units.ts'
 import { simWorld } from '../../worlds/sim/sim-world.ts'
 import type { OwnCluster } from '../topologies.ts'
@@ -20,18 +24,38 @@ export interface NotRunning {
   readonly isAll: boolean
 }
 
-/** Starts them on the reference, without any fault. Undefined: all run. */
-export function notRunning(
-  { topology, tuning = REALISTIC, startsAt, apps }: OwnCluster,
-  units: readonly DrawnUnit[],
-): NotRunning | undefined {
+/** Without a cluster each unit has a machine of its own, up to so many: none is then in another's way. */
+const MOST_WORKERS = 16
+
+/** It starts all units, and has no fault. Undefined: there are none, or no machines for them. */
+export function calmSchedule(own: Partial<OwnCluster>): Schedule | undefined {
+  const { unitFiles, needNotRun = [], tuning = REALISTIC, startsAt, apps } = own
+  if (unitFiles === undefined) return undefined
+  const topology = own.topology ?? clusterFor(unitFiles)
   const setting = { topology, tuning: tuning.fleet ? tuning : fleetTimes(tuning), startsAt, apps }
-  const calm = withUnits({ seatrial: 'schedule', version: 1, seed: 1, ...setting, steps: [] }, units)
-  if (calm === undefined) return undefined
-  const { judgement, recording } = runTrialNow(simWorld, calm, reference)
+  const expect = needNotRun.length > 0 && { expect: { violated: [], notRunning: needNotRun } }
+  const calm = { seatrial: 'schedule', version: 1, name: 'without-faults', seed: 1, steps: [] } as const
+  return withUnits({ ...calm, ...setting, ...expect }, unitFiles)
+}
+
+function clusterFor(files: readonly DrawnUnit[]): Topology {
+  const workers = Math.min(MOST_WORKERS, instancesOf(files, 2).length + 1)
+  return inZones(cluster({ members: 3, workers }), [], ownUnits(files).metadata)
+}
+
+/** Undefined: every unit that has a place has run. */
+export function whyIdle({ judgement }: Tried): string | undefined {
   const verdict = judgement.invariants.find(({ id }) => id === steadyState.id)?.verdict
-  const view = viewOf(calm, recording.events)
-  const why = verdict?.kind === 'undecided' ? verdict.why : withoutPlace(view)
+  return judgement.verdict === 'undecided' && verdict?.kind === 'undecided' ? verdict.why : undefined
+}
+
+/** Starts them on the reference. Undefined: all run. */
+export function notRunning(own: Partial<OwnCluster>): NotRunning | undefined {
+  const calm = calmSchedule(own)
+  if (calm === undefined) return undefined
+  const tried = runTrialNow(simWorld, calm, reference)
+  const view = viewOf(calm, tried.recording.events)
+  const why = whyIdle(tried) ?? withoutPlace(view)
   return why === undefined ? undefined : { why, isAll: eventsOf(view, 'unit.up').length === 0 }
 }
 

@@ -33,6 +33,18 @@ test('what held', async () => {
   expect(shown(await hunted(JOB, 3))).toBe(shown(alone))
 })
 
+test('a unit that does not run leaves it undecided, however many schedules held without it', async () => {
+  const unit = (name: string, program: string) => ({ name, text: `[Service]\nExecStart=${program}\n` })
+  const unitFiles = [unit('a.service', '/usr/bin/app'), unit('b.service', '/bin/false')]
+  const job: HuntJob = { ...JOB, maxRuns: 8, fleet: 'always', unitFiles }
+  const [idle, excused] = [await hunted(job, 1), await hunted({ ...job, needNotRun: ['b.service'] }, 1)]
+  expect(idle.tally.undecided).toBeLessThan(job.maxRuns)
+  expect(idle).toMatchObject({
+    eventful: { schedule: { name: 'without-faults' }, judgement: { verdict: 'undecided' } },
+  })
+  expect(excused).toMatchObject({ eventful: { judgement: { verdict: 'holds' } } })
+})
+
 test('each bug once, also where several machines share the schedules', async () => {
   const job: HuntJob = { ...JOB, seed: 2, maxRuns: 130, platform: seededBug('released-at-start'), quiet: 'never' }
   const of = async (given: HuntJob, workers: number) => {

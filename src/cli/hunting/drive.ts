@@ -40,6 +40,8 @@ export class HuntThreads implements AsyncDisposable {
   readonly #news: News
   readonly #catch: Catch
   #eventful: { readonly run: number; readonly tried: Timed }[] = []
+  /** It is shown in place of a run that held. */
+  #idle: Timed | undefined
   readonly #maxMs: number
   readonly #every: number | undefined
 
@@ -117,6 +119,7 @@ export class HuntThreads implements AsyncDisposable {
           this.#eventful.push({ run, tried })
           if (this.#news.endsAt === Infinity) this.#eventful = [this.#mostEventful() ?? { run, tried }] // none is left out later
         },
+        onIdle: (tried) => (this.#idle = tried),
         onFound: (found) => {
           this.#catch.add(found)
           if ('died' in found) this.#shared.found(found.run, true) // the thread could not say so itself
@@ -142,7 +145,7 @@ export class HuntThreads implements AsyncDisposable {
     if (last && 'tried' in last) return { kind: 'harness-fault', tally, run: last.run, tried: last.tried }
     const eventful = this.#mostEventful()
     if (!eventful) throw this.signal.reason
-    return { kind: 'held', tally, eventful: eventful.tried }
+    return { kind: 'held', tally, eventful: this.#idle ?? eventful.tried }
   }
 
   /** Of those that met as many goals the first. */

@@ -25,6 +25,8 @@ export interface Listener {
   onTally(batch: number, tally: HuntTally): void
   /** A run that is more worth showing than all that this thread had before. */
   onEventful(run: number, tried: Timed): void
+  /** A run without faults in which a unit has not run. */
+  onIdle(tried: Timed): void
   /** A run that shows a bug of which this thread has not told before. */
   onFound(found: Found | Died): void
   /** One that it has told of. */
@@ -88,6 +90,8 @@ export class Hand implements AsyncDisposable {
         return this.#listener.onTally(message.batch, message.tally)
       case 'eventful':
         return this.#listener.onEventful(message.run, message.tried)
+      case 'idle':
+        return this.#listener.onIdle(message.tried)
       case 'found':
         return this.#listener.onFound(message.found)
       case 'again':

@@ -23,6 +23,7 @@ import { ownPromises } from '../own-promises.ts'
 import { PlatformUnfit } from '../../worlds/platform-unfit.ts'
 import { loadPlatform } from '../platforms.ts'
 import { boundedSim, guardProcess, straysHappen } from '../subject.ts'
+import { calmSchedule, whyIdle } from './calm-trial.ts'
 import type { Quiet } from './news.ts'
 import { type Shard, Shared } from './shared.ts'
 
@@ -35,6 +36,8 @@ export interface HuntJob extends Omit<HuntOptions, Here> {
   readonly platform?: string | undefined
   /** A person's own unit files. */
   readonly unitFiles?: readonly DrawnUnit[] | undefined
+  /** Those of them of which nobody expects that they run. */
+  readonly needNotRun?: readonly string[] | undefined
   /** Goes on after a find, until it is quiet for long. Absent: the first find ends the hunt. */
   readonly quiet?: Quiet | undefined
   /** Looks at a share of the schedules alone. */
@@ -64,6 +67,8 @@ export type HuntMessage =
   /** What the batch has shown so far. */
   | { readonly kind: 'tally'; readonly batch: number; readonly tally: HuntTally }
   | { readonly kind: 'eventful'; readonly run: number; readonly tried: Timed }
+  /** Without any fault a unit of the job has not run, so that schedules which held say nothing of it. */
+  | { readonly kind: 'idle'; readonly tried: Timed }
   | { readonly kind: 'found'; readonly found: Found }
   /** A bug of which this thread has told before. */
   | { readonly kind: 'again'; readonly run: number; readonly fingerprint: string }
@@ -79,7 +84,7 @@ const tell = (message: HuntMessage): void => parentPort?.postMessage(message)
 const clock = (): number => performance.now()
 
 async function work({ job, cells }: ThreadData): Promise<void> {
-  const { platform: path, unitFiles, seed, maxMs, quiet, ...rest } = job
+  const { platform: path, unitFiles, needNotRun: _, seed, maxMs, quiet, ...rest } = job
   const { platform } = await loadPlatform(path)
   tell({ kind: 'loaded', platform: platform.name })
   const shared = new Shared(cells)
@@ -151,6 +156,9 @@ async function work({ job, cells }: ThreadData): Promise<void> {
     const batch = shared.takeBatch()
     if (batch === undefined || (await lookAt(batch))) break
   }
+  const calm = told.size === 0 && !shared.stopped ? calmSchedule(job) : undefined
+  const tried = calm && hunter.play(calm)
+  if (tried && whyIdle(tried) !== undefined) tell({ kind: 'idle', tried })
   if (path !== undefined) await straysHappen()
   const orders = parentPort && on(parentPort, 'message')
   tell({ kind: 'done' })
