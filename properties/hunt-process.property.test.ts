@@ -22,8 +22,12 @@ interface End {
 
 const resultIn = (out: string) => parseResult(readFileSync(join(out, 'result.json'), 'utf8'))
 
-const hunt = (called: string, seconds: number, signal?: NodeJS.Signals, misdeed = ''): Promise<End> =>
-  misbehaving(['hunt', '--seed', '1', '--seconds', `${seconds}`], called, signal, misdeed)
+const hunt = (called: string, seconds: number, signal?: NodeJS.Signals): Promise<End> =>
+  misbehaving(['hunt', '--seed', '1', '--seconds', `${seconds}`], called, signal)
+
+/** The first schedule shows it, so a second thread would only do the same. */
+const huntOf = (misdeed: string): Promise<End> =>
+  misbehaving(['hunt', '--seed', '1', '--runs', '2'], misdeed, undefined, misdeed)
 
 /** A command on the misbehaving platform; the signal is sent as soon as a trial is under way. */
 function misbehaving(typed: readonly string[], called: string, signal?: NodeJS.Signals, misdeed = ''): Promise<End> {
@@ -92,14 +96,14 @@ describe('a platform', () => {
     ['forgets a promise', /process crashed at .*: nobody waits, at .*hunt-fixture\.ts/],
     ['computes', /crashed at .*: it does not come back: .*, at .*lockDaemon .*hunt-fixture\.ts/],
   ])('that %s has crashed, and the hunt says where', async (misdeed, says) => {
-    const { code, output, out } = await hunt(misdeed, 1, undefined, misdeed)
+    const { code, output, out } = await huntOf(misdeed)
     expect(output).toMatch(says)
     expect(code).toBe(1)
     expect(violatedBy(resultIn(out).judgement)).toContain('no-crash')
   })
 
   test('that breaks a promise only once fails the hunt, which says that it is flaky', async () => {
-    const { code, output, out } = await hunt('flaky', 1, undefined, 'throws once')
+    const { code, output, out } = await huntOf('throws once')
     expect(output).toMatch(/^found +no-crash, in run \d+; flaky\n.*VIOLATED .*only this once.* This is flaky: /m)
     expect([code, resultIn(out).origin?.flaky]).toEqual([1, true])
   })
