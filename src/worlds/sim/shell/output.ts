@@ -79,8 +79,8 @@ function printedBy(argv: readonly string[], around: Surroundings, input?: readon
     case 'echo':
       return args[0]?.startsWith('-') ? undefined : printed(args.join(' '))
     case 'expr': {
-      const value = counted(args.join(' '))
-      return value === undefined ? undefined : printed(`${value}`)
+      const value = counted(args.map((arg) => (arg === '=' ? '==' : arg)).join(' '))
+      return value === undefined ? undefined : { lines: [`${value}`], code: value === 0 ? 1 : 0 }
     }
     case 'seq': {
       const [from = NaN, to = NaN] = (args.length === 1 ? ['1', ...args] : args).map(Number)

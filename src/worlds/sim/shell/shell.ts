@@ -163,8 +163,11 @@ export class Shell implements Commands {
   #substitute([script, ...rest]: readonly string[], last: Exit, then: (exit: Exit) => void): void {
     if (script === undefined) return then(last)
     const node = parseScript(script)
-    const known = node && this.outputOf(node)
-    if (known) return this.#substitute(rest, exited(known.code), then)
+    const known = node && this.subshell().outputOf(node)
+    if (known) {
+      this.#printed.set(script, known.lines)
+      return this.#substitute(rest, exited(known.code), then)
+    }
     if (!node || isIdle(node, this.scope.functions)) return this.#substitute(rest, guessed(0), then)
     new Flow(this, this.#process.clock).apart(this.subshell(), node, 'step', ({ exit, printed }) => {
       if (printed !== undefined) this.#printed.set(script, [printed])
