@@ -65,7 +65,7 @@ describe('the command line', () => {
 
   test('a hunt for one promise does not call others kept that it saw broken', () => {
     const seeded = fileURLToPath(new URL('../platforms/seeded-bugs/cas-left-out.ts', import.meta.url))
-    const typed = '--seed 1 --runs 20 --workers 1 --updates never --fleet never --invariant off-means-off'
+    const typed = '--seed 1 --runs 20 --seconds 200 --workers 1 --updates never --fleet never --invariant off-means-off'
     const { stdout } = seatrial('hunt', ...typed.split(' '), '--platform', seeded, '--out', 'one-promise')
     expect(stdout).toMatch(/^broken .*semaphore-consistent \(\d+ schedules\)/m)
     expect(stdout).not.toMatch(/^(?:kept|untried) .*semaphore-consistent/m)
@@ -192,6 +192,11 @@ describe('the command line', () => {
     expect(lines).toHaveLength(1)
     expect(lines[0]).toMatch(message)
     expect(stdout).toBe('')
+  })
+
+  test('a hunt whose time is up before its schedules says so', () => {
+    const { stdout } = seatrial('hunt', '--seed', '1', '--runs', '5000', '--seconds', '0.01', '--workers', '1')
+    expect(stdout).toMatch(/^ended +its time was up before 5,000 schedules/m)
   })
 
   test('a hunt for a promise that nothing puts to the test is undecided', () => {

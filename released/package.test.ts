@@ -17,7 +17,7 @@ function installedFiles(): ReadonlyMap<string, string> {
   return new Map(paths.map((path) => [path.slice(folder.length + 1), readFileSync(path, 'utf8')]))
 }
 
-const hunt = () => project.run('npx', 'seatrial', 'hunt', '--seed', '1', '--runs', '20')
+const hunt = () => project.run('npx', 'seatrial', 'hunt', '--seed', '1', '--runs', '20', '--seconds', '200')
 
 /** Runs the tests of the project with the jest of this checkout. */
 const jest = () => project.run('node', '--experimental-vm-modules', join(root, 'node_modules/jest/bin/jest.js'))

@@ -11,7 +11,7 @@ import { type ContainerFlags, refuseWithoutCompose } from '../containers/flags.t
 import { EXIT, exitOf, type ExitCode, UsageError } from '../exit.ts'
 import { keepTrialsYoung } from '../heap.ts'
 import { readAround, wordsOf } from '../hunting/around.ts'
-import { HuntThreads } from '../hunting/drive.ts'
+import { HuntThreads, MOST_RUNS } from '../hunting/drive.ts'
 import { huntedOf } from '../hunting/hunted.ts'
 import type { Quiet } from '../hunting/news.ts'
 import { printHunt } from '../hunting/print.ts'
@@ -126,8 +126,6 @@ export async function huntCommand(options: HuntCommandOptions, command?: Command
   }
   return (await huntOnce(job, { ...options, heading })).exit
 }
-
-const MOST_RUNS = 1_000_000
 
 /** Says the same to all shards, or only some would be missing. */
 function refuseShard({ shard, seed, runs = MOST_RUNS }: HuntCommandOptions): void {

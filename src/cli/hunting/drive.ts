@@ -19,6 +19,9 @@ import { describe } from './words.ts'
 /** The trials that are under way at a signal may end; what takes longer is given up. */
 const GRACE_MS = 4_000
 
+/** The budget of a hunt for which nobody has named a number of schedules. */
+export const MOST_RUNS = 1_000_000
+
 interface HuntThreadsOptions {
   readonly quiet: boolean
   readonly workers?: number | undefined

@@ -10,6 +10,7 @@ import type { HuntEnd, RunResult } from '../../reporting/result.ts'
 import { count } from '../../reporting/time-words.ts'
 import { render } from '../show.ts'
 import { paint, print } from '../terminal.ts'
+import { MOST_RUNS } from './drive.ts'
 import type { HuntJob } from './thread.ts'
 import { describe, seconds } from './words.ts'
 
@@ -17,7 +18,7 @@ export function printHunt(
   outcome: HuntOutcome,
   result: RunResult,
   ended: HuntEnd,
-  { quiet, invariant: sought = 'a promise' }: HuntJob,
+  { quiet, maxRuns, shard, invariant: sought = 'a promise' }: HuntJob,
   own: OwnPromises,
 ): void {
   const { tally } = outcome
@@ -43,6 +44,9 @@ export function printHunt(
       print(render(result, 'terminal').trimEnd())
   }
   if (ended === 'quiet') print(`${paint.dim('ended')}    ${whyQuiet(quiet)}`)
+  if (ended === 'time' && maxRuns < MOST_RUNS && tally.runs < maxRuns && shard === undefined) {
+    print(`${paint.yellow('ended')}    its time was up before ${count(maxRuns, 'schedule')}: --seconds gives it more`)
+  }
   if (ended === 'harness-fault' && outcome.kind === 'found') {
     print(`${paint.magenta('ended')}    the harness failed in the run after these`)
   }
