@@ -98,7 +98,9 @@ export function parseOrder(raw: unknown, topology: Topology): Step {
 export function formatSchedule(schedule: Schedule): string {
   const { topology, steps, expect, ...head } = schedule
   const fields = [
-    ...Object.entries(head).map(([name, value]) => `  "${name}": ${JSON.stringify(value)}`),
+    ...Object.entries(head).flatMap(([name, value]) =>
+      value === undefined ? [] : [`  "${name}": ${JSON.stringify(value)}`],
+    ),
     `  "topology": { "machines": ${list(topology.machines, 4)} }`,
     `  "steps": ${list(steps, 4)}`,
     ...(expect === undefined ? [] : [`  "expect": ${JSON.stringify(expect)}`]),
