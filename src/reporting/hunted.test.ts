@@ -37,6 +37,17 @@ const shards = [
   hunted([share({ done: [3] })], [find('reboot-limit', 'limit', 130, 1)]),
 ]
 
+test('a run that held answers for hunts with the same options, and for no other', () => {
+  const open = { ...held, judgement: judgementOf({ x: { kind: 'undecided', why: 'it did not run' } }, 'undecided') }
+  const of = (run: RunResult, seed: number, options: string) =>
+    hunted([share({ seed, options, of: 1, done: [1] })], [run])
+  const verdictOf = (...hunts: Hunted[]) => resultOfHunt(joinHunts(hunts))?.judgement.verdict
+  expect(verdictOf(of(open, 1, '--units a'), of(held, 2, '--units a'))).toBe('holds')
+  expect(verdictOf(of(open, 1, '--units a'), of(held, 2, '--units b'))).toBe('undecided')
+  expect(verdictOf(of(held, 1, ''), of(violated, 2, '--platform a'), of(open, 3, '--units a'))).toBe('violated')
+  expect(verdictOf(joinHunts([of(open, 1, '--units a'), of(held, 2, '')]), of(held, 3, ''))).toBe('undecided')
+})
+
 test('shards make one hunt: sums, and each bug once by its smallest schedule, the one that matters most first', () => {
   const all = joinHunts(shards)
   expect(all.hunt).toMatchObject({

@@ -1,6 +1,7 @@
 // What a hunt leaves, and how several hunts become one: the shards of one hunt, ranges of a queue, or any others. Pure, so
 // whoever gathers them may be a command, a worker or a test.
 
+import { leftOpen, NEVER_JUDGED } from './left-open.ts'
 import type { Find, HuntSummary, RunResult } from './result.ts'
 import { joinShares, missingOf } from './shares.ts'
 
@@ -29,7 +30,7 @@ export function joinHunts(hunts: readonly Hunted[], lost: readonly string[] = []
   const known = new Set(all.map(({ origin }) => origin?.fingerprint))
   const others = hunts.flatMap(({ runs: each }) => each).filter(({ origin }) => !known.has(origin?.fingerprint))
   const bugs = eachBug([...all, ...others])
-  const runs = bugs.length > 0 ? bugs : all.toSorted(byWorth).slice(0, 1)
+  const runs = bugs.length > 0 ? bugs : standingFor(counted)
   const sum = (of: (hunt: HuntSummary) => number): number => counted.reduce((total, { hunt }) => total + of(hunt), 0)
   const lostBefore = counted.flatMap(({ hunt }) => {
     const ofShares = missingOf(hunt.shares ?? [])
@@ -124,10 +125,7 @@ function ifNeverJudged(
     done.length === of ? (/--invariant (\S+)/.exec(options)?.[1] ?? []) : [],
   )
   const never = sought.filter((id) => (judged[id] ?? 0) === 0)
-  if (judgement.verdict !== 'holds' || never.length === 0) return judgement
-  const verdict = { kind: 'undecided', why: 'no schedule of the hunt put it to the test' } as const
-  const invariants = judgement.invariants.map((each) => (never.includes(each.id) ? { ...each, verdict } : each))
-  return { ...judgement, verdict: 'undecided', invariants }
+  return leftOpen(judgement, never, NEVER_JUDGED)
 }
 
 /** The run alone, as it was before `resultOfHunt`. */
@@ -156,6 +154,25 @@ const byPlace = ({ origin: one }: RunResult, { origin: other }: RunResult): numb
 
 const harm = ({ judgement }: RunResult): number =>
   judgement.invariants.findIndex(({ verdict }) => verdict.kind === 'violated')
+
+const WORST_FIRST = ['harness-fault', 'violated', 'undecided', 'holds']
+
+/**
+ * The run that is shown where nothing was found. Hunts with the same options ask the same, and one run that held answers for all
+ * of them. It says nothing of a hunt on another platform, or with other units.
+ */
+function standingFor(hunts: readonly Hunted[]): readonly RunResult[] {
+  const asked = ({ hunt: { shares = [] } }: Hunted): string =>
+    JSON.stringify([...new Set(shares.map(({ options }) => options))].toSorted())
+  const best = [...Map.groupBy(hunts, asked).values()].flatMap((same) =>
+    same
+      .flatMap(({ runs }) => runs)
+      .toSorted(byWorth)
+      .slice(0, 1),
+  )
+  const place = ({ judgement }: RunResult): number => WORST_FIRST.indexOf(judgement.verdict)
+  return best.toSorted((one, other) => place(one) - place(other) || byWorth(one, other)).slice(0, 1)
+}
 
 /** A harness that failed comes before what held, and of that the run that met the most goals. */
 function byWorth(one: RunResult, other: RunResult): number {

@@ -1,0 +1,13 @@
+// A hunt shows one of its runs. That this one held is no answer where the hunt as a whole has left the question open.
+
+import type { Judgement } from '../invariants/verdict.ts'
+
+export const NEVER_JUDGED = 'no schedule of the hunt put it to the test'
+
+/** The same judgement, but undecided by these promises where it held. */
+export function leftOpen(judgement: Judgement, ids: readonly string[], why: string): Judgement {
+  if (judgement.verdict !== 'holds' || ids.length === 0) return judgement
+  const verdict = { kind: 'undecided', why } as const
+  const invariants = judgement.invariants.map((each) => (ids.includes(each.id) ? { ...each, verdict } : each))
+  return { ...judgement, verdict: 'undecided', invariants }
+}
