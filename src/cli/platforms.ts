@@ -4,6 +4,7 @@ import { existsSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { types } from 'node:util'
+import { closestName } from '../machine/meant.ts'
 import type { Platform } from '../machine/platform.ts'
 import { reference } from '../machine/reference.ts'
 import { UsageError } from './exit.ts'
@@ -51,7 +52,11 @@ const lettersOf = (name: string): string => (name.toLowerCase().match(/[a-z\d]/g
 function mistakeAmong(pieces: object | undefined, known: object): string | undefined {
   for (const meant of Object.keys(known)) {
     // beside the reference's piece it would never run, and the reference be on trial
-    const slip = Object.keys(pieces ?? {}).find((name) => name !== meant && lettersOf(name) === lettersOf(meant))
+    const isOwn = Reflect.get(pieces ?? {}, meant) !== Reflect.get(known, meant)
+    const slip = Object.keys(pieces ?? {}).find(
+      (name) =>
+        !(name in known) && (lettersOf(name) === lettersOf(meant) || (!isOwn && closestName(name, [meant]) === meant)),
+    )
     if (slip !== undefined) return `there is no piece ${slip}, expected ${meant}`
     if (types.isAsyncFunction(Reflect.get(pieces ?? {}, meant))) {
       return `${meant} is async, expected a generator without it: a program waits by yield*`

@@ -49,9 +49,34 @@ test.each([
   await expect(expectTrial(reference).toHoldOn(oneReboot, { invariants, out })).rejects.toThrow(says)
 })
 
+test.each([
+  [{ updates: true }, 'updates cannot be true, expected one of never, sometimes, always'],
+  [{ fleet: 'allways' }, 'did you mean "always"'],
+  [{ pace: 'fast' }, 'pace cannot be fast'],
+  [{ without: ['hang', 'set-clok'] }, 'did you mean "set-clock"'],
+])('%j is refused', (options, says) => expect(expectTrial(reference).toHold(options as object)).rejects.toThrow(says))
+
+describe('a hunt for one promise', () => {
+  const few = { runs: 3, updates: 'never', fleet: 'never', out } as const
+
+  test('does not pass where nothing put that to the test', () =>
+    expect(expectTrial(reference).toHold({ ...few, invariant: 'updates-arrive' })).rejects.toThrow(
+      /UNDECIDED .*no schedule of the hunt put it to the test/,
+    ))
+
+  test('nor where no schedule held', () => {
+    const always = { ...noReboots, judge: () => ({ kind: 'violated', violation: { says: 'No.', at: 0, events: [] } }) }
+    const options = { ...few, invariant: 'no-crash', invariants: [always as Invariant] }
+    return expect(expectTrial(reference).toHold(options)).rejects.toThrow('VIOLATED  No.')
+  })
+})
+
 test('what is misspelt is refused, and not left out', async () => {
   await expect(expectTrial(reference).toHold({ promises: [noReboots] } as object)).rejects.toThrow('no option promises')
   expect(() => expectTrial({ ...reference, *lockDeamon() {} } as Platform)).toThrow('expected lockDaemon')
+  expect(() => expectTrial({ ...reference, *lockDemon() {} } as Platform)).toThrow('expected lockDaemon')
+  const myLockDaemon = uncoordinated.lockDaemon
+  expect(() => expectTrial({ ...uncoordinated, myLockDaemon } as Platform)).not.toThrow()
   expect(() => expectTrial({ default: reference } as unknown as Platform)).toThrow('is no platform')
 })
 

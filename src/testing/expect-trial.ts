@@ -10,7 +10,9 @@ import type { OwnPromises } from '../harness/judge.ts'
 import { runTrialNow, type Tried } from '../harness/trial.ts'
 import { suggestion } from '../machine/meant.ts'
 import type { Platform } from '../machine/platform.ts'
+import { leftOpen, NEVER_JUDGED } from '../reporting/left-open.ts'
 import type { ScheduleOptions } from '../schedule/arbitrary.ts'
+import { kinds } from '../schedule/kinds.ts'
 import { addKinds, type OwnKinds } from '../schedule/own-kinds.ts'
 import type { Schedule } from '../schedule/schedule.ts'
 import type { Broken, reportOf } from './failure.ts'
@@ -123,7 +125,11 @@ async function huntInTime(platform: Platform, options: ToHoldOptions, at: string
       throw await failed(platform, { tried: outcome.tried, origin: { seed, run: outcome.run }, out }, at, time)
     case 'held': {
       const { tally, eventful } = outcome
-      if (tally.runs === tally.undecided) throw await failed(platform, { tried: eventful, out }, at, time)
+      const never = drawn.invariant === undefined || tally.judged[drawn.invariant] ? [] : [drawn.invariant]
+      const tried = { ...eventful, judgement: leftOpen(eventful.judgement, never, NEVER_JUDGED) }
+      // a short hunt may have drawn nothing but steps that came to nothing
+      const isDoubted = tally.runs === tally.undecided || tally.broken !== undefined || never.length > 0
+      if (isDoubted && tried.judgement.verdict !== 'holds') throw await failed(platform, { tried, out }, at, time)
       return tally
     }
   }
@@ -135,6 +141,22 @@ const OPTIONS: Readonly<Record<keyof ToHoldOptions, true>> = {
   ...{ units: true, maxSteps: true, without: true },
 }
 
+const HOW_OFTEN = ['never', 'sometimes', 'always']
+
+/** Types are often stripped unchecked, and `updates: true` would draw no update. */
+function refuseWrongChoices(options: ToHoldOptions): void {
+  const { faults = [], actions = [] } = options
+  const without = [...Object.keys(kinds), ...[...faults, ...actions].map((kind) => kind.do)]
+  const choices = { pace: ['quick', 'realistic', 'mixed'], updates: HOW_OFTEN, fleet: HOW_OFTEN, without }
+  for (const [name, allowed] of Object.entries(choices)) {
+    const given: readonly string[] = [Reflect.get(options, name) ?? []].flat().map(String)
+    const wrong = given.find((value) => !allowed.includes(value))
+    if (wrong === undefined) continue
+    const meant = suggestion(wrong, allowed) || `, expected one of ${allowed.join(', ')}`
+    throw new RangeError(`${name} cannot be ${wrong}${meant}`)
+  }
+}
+
 /** What is misspelt would be left out, and the test pass without it. */
 function checked<Options extends ToHoldOptions>(options: Options): Options {
   const known = Object.keys(OPTIONS)
@@ -144,6 +166,7 @@ function checked<Options extends ToHoldOptions>(options: Options): Options {
       `there is no option ${strange}${suggestion(strange, known) || `, expected ${known.join(', ')}`}`,
     )
   }
+  refuseWrongChoices(options)
   const own = checkedPromises(options)
   const unknown = noSuchPromise(options.invariant, own)
   if (unknown !== undefined) throw new RangeError(unknown)
