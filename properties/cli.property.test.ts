@@ -199,6 +199,22 @@ describe('the command line', () => {
     expect(stdout).toMatch(/^ended +its time was up before 5,000 schedules/m)
   })
 
+  test('a hunt that has not tried every schedule of its size is undecided', () => {
+    const { status, stdout } = seatrial('hunt', '--every', '2', '--runs', '3')
+    expect([status, stdout]).toEqual([
+      4,
+      expect.stringContaining('before it had tried every schedule of up to 2 steps'),
+    ])
+    expect(stdout).not.toMatch(/^whole /m)
+  })
+
+  test('a run says what it misses of its schedule’s expectation', () => {
+    const sound = JSON.parse(readFileSync(scenario('tripledouble'), 'utf8'))
+    const expected = { violated: ['reboot-limit'], goals: ['boot-fallback'] }
+    const { status, stderr } = seatrial('run', file('expects.json', JSON.stringify({ ...sound, expect: expected })))
+    expect([status, stderr]).toEqual([0, expect.stringMatching(/reboot-limit to break.*\n.*boot-fallback to be met/)])
+  })
+
   test('a hunt for a promise that nothing puts to the test is undecided', () => {
     const draws = ['--seed', '1', '--runs', '2', '--updates', 'never', '--fleet', 'never']
     const { status, stdout } = seatrial('hunt', ...draws, '--invariant', 'updates-arrive')

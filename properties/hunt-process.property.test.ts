@@ -67,7 +67,7 @@ describe('in a working directory that has been removed', () => {
 describe('a hunt that is stopped', () => {
   test.each(['SIGINT', 'SIGTERM', 'SIGHUP'] as const)('by %s shows and writes what it has', async (signal) => {
     const { code, output, out } = await hunt(signal, 600, signal)
-    expect(output).toMatch(/^held +(?:1 schedule|[\d,]+ schedules), .*, until it was interrupted$/m)
+    expect(output).toMatch(/^(?:held|hunted) +(?:1 schedule|[\d,]+ schedules), .*, until it was interrupted$/m)
     expect(code).toBe(130)
     expect(resultIn(out).hunt?.runs).toBeGreaterThan(0)
     expect(readFileSync(join(out, 'junit.xml'), 'utf8')).toContain('<error message="it was interrupted"')

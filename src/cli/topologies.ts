@@ -9,8 +9,7 @@ import { hasHours, spansOf, startOf } from '../machine/window.ts'
 import { count } from '../reporting/time-words.ts'
 import type { Pace } from '../schedule/arbitrary.ts'
 import { pacedFor } from '../schedule/own-times.ts'
-import type { Schedule } from '../schedule/schedule.ts'
-import { unitsOf } from '../schedule/with-units.ts'
+import { unitsBrought } from '../schedule/with-units.ts'
 import { UsageError } from './exit.ts'
 import { readSchedule, readSetting } from './files.ts'
 
@@ -45,14 +44,6 @@ export async function clusterOf(text: string): Promise<OwnCluster> {
   return { topology, tuning, startsAt, apps, ...units }
 }
 
-function unitsBrought(schedule: Schedule): Pick<OwnCluster, 'unitFiles' | 'needNotRun'> {
-  const unitFiles = unitsOf(schedule)
-  const mustRun = new Set(schedule.steps.flatMap((step) => (step.do === 'start-unit' ? [step.unit] : [])))
-  for (const name of schedule.expect?.notRunning ?? []) mustRun.delete(name)
-  const needNotRun = unitFiles.map(({ name }) => name).filter((name) => !mustRun.has(name))
-  return { ...(unitFiles.length > 0 && { unitFiles }), ...(needNotRun.length > 0 && { needNotRun }) }
-}
-
 /** What a hunt makes of a cluster's file, as one line. */
 export function takenFrom(
   { topology, tuning, startsAt, apps, unitFiles = [] }: OwnCluster,
@@ -76,13 +67,16 @@ export function takenFrom(
   return `${kept.join(', ')} as they are; the times are those of --pace ${pace}${but}; ${drawn}`
 }
 
-/** That a hunt says nothing of some machines, since its file has every run begin when they may not reboot. None: it does. */
-export function neverOpen({ topology, tuning = REALISTIC, startsAt }: OwnCluster): readonly string[] {
+/** The machines that may not reboot in any run, since the file says when each begins. */
+export function shutOut({ topology, tuning = REALISTIC, startsAt }: OwnCluster): Topology['machines'] {
   if (startsAt === undefined) return []
   const run = { from: startOf(startsAt), to: startOf(startsAt) + tuning.stormMs + tuning.settleMs }
-  const shut = topology.machines.filter(
-    (spec) => hasHours(spec) && spansOf(spec, run).every(({ from }) => from >= run.to),
-  )
+  return topology.machines.filter((spec) => hasHours(spec) && spansOf(spec, run).every(({ from }) => from >= run.to))
+}
+
+/** That a hunt says nothing of those. None: there are none. */
+export function neverOpen(own: OwnCluster): readonly string[] {
+  const [shut, { startsAt }] = [shutOut(own), own]
   if (shut.length === 0) return []
   const who = shut.length === 1 ? shut[0]?.id : `${shut[0]?.id} and ${shut.length - 1} more`
   return [`${who} may not reboot in a run that begins at ${startsAt}: without startsAt, runs begin near the windows`]

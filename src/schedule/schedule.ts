@@ -176,7 +176,9 @@ export const scheduleSchema: z.ZodType<Schedule> = z
           .describe('How few steps break the first of the promises. Absent: that is not looked at'),
       })
       .optional()
-      .describe('The verdict that it must get. Absent: every promise holds'),
+      .describe(
+        'The verdict that it is meant to get: a run says what it misses of that, and exits by its own. Absent: every promise holds',
+      ),
   })
   .superRefine((schedule, context) => {
     for (const { path, message } of settingProblems(schedule)) {

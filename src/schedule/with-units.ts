@@ -54,3 +54,15 @@ export function unitsOf({ steps }: Schedule): readonly DrawnUnit[] {
   }
   return [...texts].map(([name, file]) => ({ name, text: file }))
 }
+
+/** The same, with those of them that its steps do not start, or do not expect to run. Empty lists are left out. */
+export function unitsBrought(schedule: Schedule): {
+  readonly unitFiles?: readonly DrawnUnit[]
+  readonly needNotRun?: readonly string[]
+} {
+  const unitFiles = unitsOf(schedule)
+  const mustRun = new Set(schedule.steps.flatMap((step) => (step.do === 'start-unit' ? [step.unit] : [])))
+  for (const name of schedule.expect?.notRunning ?? []) mustRun.delete(name)
+  const needNotRun = unitFiles.map(({ name }) => name).filter((name) => !mustRun.has(name))
+  return { ...(unitFiles.length > 0 && { unitFiles }), ...(needNotRun.length > 0 && { needNotRun }) }
+}

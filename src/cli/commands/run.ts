@@ -1,6 +1,8 @@
 // `seatrial run FILE`: one schedule, in the world of choice.
 
 import type { Command } from 'commander'
+import { violatedBy } from '../../harness/judge.ts'
+import type { RunResult } from '../../reporting/result.ts'
 import type { Schedule } from '../../schedule/schedule.ts'
 import { withUnits } from '../../schedule/with-units.ts'
 import { type ContainerFlags, refuseWithoutCompose } from '../containers/flags.ts'
@@ -13,6 +15,7 @@ import { type RecordedRun, recordRun } from '../record-run.ts'
 import { show } from '../show.ts'
 import { refuseTypos } from '../slips.ts'
 import { progress } from '../progress.ts'
+import { paint, warn } from '../terminal.ts'
 import { WITH_FLEET } from '../topologies.ts'
 import { readUnits } from '../units-folder.ts'
 import type { WorldName } from '../worlds.ts'
@@ -37,7 +40,20 @@ export async function runCommand(file: string | undefined, options: RunOptions, 
   refuseTypos(file, schedule)
   const seeded = options.seed === undefined ? schedule : { ...schedule, seed: options.seed }
   const { result, written } = await runSchedule(seeded, file, options)
-  return show(result, written, options.json === true)
+  const code = show(result, written, options.json === true)
+  for (const what of notAsExpected(result)) warn(`${paint.yellow('expected')} ${what}`)
+  return code
+}
+
+/** A schedule that is kept for a situation may no longer get there. The exit code stays that of the verdict. */
+function notAsExpected({ schedule, judgement }: RunResult): readonly string[] {
+  const { violated = [], goals = [] } = schedule.expect ?? {}
+  const kept = violated.filter((id) => !violatedBy(judgement).includes(id))
+  const missed = goals.filter((id) => !judgement.goals.some((goal) => goal.id === id && goal.met))
+  return [
+    ...kept.map((id) => `${id} to break, and it did not`),
+    ...missed.map((id) => `${id} to be met, and it was not`),
+  ]
 }
 
 /** Runs a schedule once, and keeps the run. @param called what to call it, where it has no name itself */

@@ -7,6 +7,7 @@ import { count } from '../../reporting/time-words.ts'
 import type { Schedule } from '../../schedule/schedule.ts'
 import { UsageError } from '../exit.ts'
 import { readSchedule } from '../files.ts'
+import { ownPromises, refuseWithoutItsPromises } from '../own-promises.ts'
 import { statOf } from '../read-text.ts'
 import { reasonOf } from '../replace-file.ts'
 import { filesOfRunIn, runAt, SCHEDULES, startsAs } from '../run-files.ts'
@@ -73,11 +74,13 @@ function namesIn(folder: string): readonly string[] {
   }
 }
 
-/** On the reference a hunt around the bug of another platform would hold, and say nothing. */
+/** On the reference a hunt around the bug of another platform would hold, and say nothing; so would one without the promise. */
 async function platformOfAll(files: readonly string[], typed: string | undefined): Promise<string | undefined> {
   const folders = new Set(files.filter((file) => SCHEDULES.includes(basename(file))).map((file) => dirname(file)))
   const platforms = new Set<string | undefined>()
+  const own = await ownPromises()
   for (const folder of folders) {
+    refuseWithoutItsPromises(join(folder, 'result.json'), own)
     // read also where a platform was typed: one whose schedule is not whole is refused there
     const run = filesOfRunIn(folder).length > 0 ? await readRun(folder) : undefined
     if (run && typed === undefined) platforms.add(await platformOf(folder, run))

@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url'
 import { expect, test } from '@jest/globals'
 import type { HuntOutcome } from '../../harness/hunt.ts'
 import { type Hunted, joinHunts } from '../../reporting/hunted.ts'
+import { formatSchedule, parseSchedule } from '../../schedule/codec.ts'
 import { HuntThreads } from './drive.ts'
 import { huntedOf } from './hunted.ts'
 import type { HuntJob } from './thread.ts'
@@ -43,6 +44,11 @@ test('a unit that does not run leaves it undecided, however many schedules held 
     eventful: { schedule: { name: 'without-faults' }, judgement: { verdict: 'undecided' } },
   })
   expect(excused).toMatchObject({ eventful: { judgement: { verdict: 'holds' } } })
+  // what it shows can be stored, and a hunt around that is no better
+  const around = idle.kind === 'held' ? [parseSchedule(formatSchedule(idle.eventful.schedule))] : []
+  const near = await hunted({ ...JOB, maxRuns: 40, around }, 1)
+  expect(near.tally.undecided).toBeLessThan(40)
+  expect(near).toMatchObject({ eventful: { judgement: { verdict: 'undecided' } } })
 })
 
 test('each bug once, also where several machines share the schedules', async () => {

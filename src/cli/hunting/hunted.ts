@@ -3,18 +3,25 @@
 import { createHash } from 'node:crypto'
 import type { Caught, HuntOutcome } from '../../harness/hunt.ts'
 import type { Timed } from '../../harness/hunter.ts'
+import { putToTheTest } from '../../invariants/put-to-the-test.ts'
 import { eachBug, findsOf, type Hunted } from '../../reporting/hunted.ts'
+import { leftOpen } from '../../reporting/left-open.ts'
 import type { HuntEnd, Origin, RunResult } from '../../reporting/result.ts'
 import { type About, resultOf } from '../results.ts'
 import type { HuntJob } from './thread.ts'
+import { cutShortOf, unanswered } from './unanswered.ts'
 
 type AboutHunt = Omit<About, 'wallMs' | 'origin' | 'hunt'>
 
 export function huntedOf(outcome: HuntOutcome, ended: HuntEnd, job: HuntJob, about: AboutHunt): Hunted {
   const { tally } = outcome
-  const runs = runsOf(outcome, job.seed, about)
+  const why = unanswered(job, tally)
+  const runs = runsOf(outcome, job.seed, about).map((run) =>
+    why === undefined ? run : { ...run, judgement: leftOpen(run.judgement, [putToTheTest.id], why) },
+  )
   const { index, of } = job.shard ?? { index: 1, of: 1 }
-  const isCut = ended === 'interrupted' || ended === 'harness-fault'
+  const isLate = of > 1 && cutShortOf(job, ended, tally) !== undefined
+  const isCut = isLate || ended === 'interrupted' || ended === 'harness-fault'
   const share = {
     seed: job.seed,
     options: optionsOf(job),
@@ -60,11 +67,11 @@ function runsOf(outcome: HuntOutcome, seed: number, about: AboutHunt): readonly 
 }
 
 /** All that decides which schedules are drawn, and on what they run, but for the seed. Of files a digest will do. */
-function optionsOf({ platform, pace, updates, fleet, invariant, without, ...files }: HuntJob): string {
+function optionsOf({ platform, pace, updates, fleet, invariant, without, every, ...files }: HuntJob): string {
   const { topology, tuning, startsAt, apps, unitFiles, around } = files
   const own = { topology: topology && { topology, tuning, startsAt, apps }, units: unitFiles, around }
   const options = [
-    ...Object.entries({ platform, pace, updates, fleet, invariant, without: without?.join(',') }),
+    ...Object.entries({ platform, pace, updates, fleet, invariant, without: without?.join(','), every }),
     ...Object.entries(own).map(([name, value]) => [name, value && digest(JSON.stringify(value))] as const),
   ]
   return options.flatMap(([name, value]) => (value === undefined ? [] : [`--${name} ${value}`])).join(' ')

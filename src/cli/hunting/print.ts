@@ -10,24 +10,27 @@ import type { HuntEnd, RunResult } from '../../reporting/result.ts'
 import { count } from '../../reporting/time-words.ts'
 import { render } from '../show.ts'
 import { paint, print } from '../terminal.ts'
-import { MOST_RUNS } from './drive.ts'
 import type { HuntJob } from './thread.ts'
+import { cutShortOf } from './unanswered.ts'
 import { describe, seconds } from './words.ts'
 
 export function printHunt(
   outcome: HuntOutcome,
   result: RunResult,
   ended: HuntEnd,
-  { quiet, maxRuns, shard, invariant: sought = 'a promise' }: HuntJob,
+  job: HuntJob,
   own: OwnPromises,
 ): void {
   const { tally } = outcome
+  const { quiet, invariant: sought = 'a promise' } = job
+  const isJudged = job.invariant === undefined || (tally.judged[job.invariant] ?? 0) > 0
   switch (outcome.kind) {
     case 'held':
       // none says anything, or each has broken a promise, though not the one that was looked for
       if (result.judgement.verdict !== 'holds') print(render(result, 'terminal').trimEnd())
-      printHeld(tally, ended === 'interrupted' ? ', until it was interrupted' : '', own)
-      if (tally.covered) print(`${paint.dim('whole')}    ${coverage(tally.covered, sought)}`)
+      printHeld(result, tally, own)
+      if (tally.covered && tally.covered.steps > 0 && isJudged)
+        print(`${paint.dim('whole')}    ${coverage(tally.covered, sought)}`)
       break
     case 'found': {
       const { run = 0, invariant = '', shrunk = { fromSteps: 0, runs: 0, ms: 0 }, flaky } = result.origin ?? {}
@@ -44,8 +47,9 @@ export function printHunt(
       print(render(result, 'terminal').trimEnd())
   }
   if (ended === 'quiet') print(`${paint.dim('ended')}    ${whyQuiet(quiet)}`)
-  if (ended === 'time' && maxRuns < MOST_RUNS && tally.runs < maxRuns && shard === undefined) {
-    print(`${paint.yellow('ended')}    its time was up before ${count(maxRuns, 'schedule')}: --seconds gives it more`)
+  const asked = cutShortOf(job, ended, tally)
+  if (asked !== undefined) {
+    print(`${paint.yellow('ended')}    its time was up before ${count(asked, 'schedule')}: --seconds gives it more`)
   }
   if (ended === 'harness-fault' && outcome.kind === 'found') {
     print(`${paint.magenta('ended')}    the harness failed in the run after these`)
@@ -59,7 +63,7 @@ export function printJoined(result: RunResult, hunts: number, own: OwnPromises):
   const tally = { ...hunt, judged: hunt.judged ?? {}, waiting: hunt.waiting ?? 0 }
   print(`${paint.dim('joined')}   ${count(hunts, 'hunt')}`)
   for (const what of hunt.missing ?? []) print(`${paint.red('missing')}  ${printableLine(what)}`)
-  if (judgement.verdict === 'holds') return printHeld(tally, '', own)
+  if (judgement.verdict === 'holds') return printHeld(result, tally, own)
   print(render(result, 'terminal').trimEnd())
   print(`${paint.dim('hunted')}   ${describe(tally)}`)
 }
@@ -72,10 +76,12 @@ const whyQuiet = (quiet: HuntJob['quiet']): string =>
     ? `${count(quiet.patience, 'schedule')} in a row showed nothing new`
     : 'as many schedules again showed no other bug; --all hunts on until its time is up'
 
-function printHeld(tally: HuntTally, until: string, own: OwnPromises): void {
+function printHeld({ judgement, hunt }: RunResult, tally: HuntTally, own: OwnPromises): void {
   const promises = [...invariants, ...(own.invariants ?? [])]
   const situations = [...goals, ...(own.goals ?? [])]
-  print(`${paint.green('held')}     ${describe(tally)}${until}`)
+  const word = judgement.verdict === 'holds' ? `${paint.green('held')}  ` : paint.dim('hunted')
+  const until = hunt?.ended === 'interrupted' ? ', until it was interrupted' : ''
+  print(`${word}   ${describe(tally)}${until}`)
   const steps = Object.entries(tally.steps).toSorted(([, a], [, b]) => b - a)
   print(`${paint.dim('tried')}    ${steps.map(([kind, times]) => `${times} × ${kind}`).join(', ')}`)
   const broken = Object.entries(tally.broken ?? {}).map(([id, runs]) => `${id} (${count(runs, 'schedule')})`)

@@ -17,6 +17,7 @@ import { everyOne } from '../../harness/small-scope/clusters.ts'
 import type { OwnPromises } from '../../harness/judge.ts'
 import { causeOf } from '../../invariants/fingerprint.ts'
 import type { Schedule } from '../../schedule/schedule.ts'
+import { unitsBrought } from '../../schedule/with-units.ts'
 import { simWorld } from '../../worlds/sim/sim-world.ts'
 import { UsageError } from '../exit.ts'
 import { ownPromises } from '../own-promises.ts'
@@ -92,10 +93,16 @@ async function work({ job, cells }: ThreadData): Promise<void> {
   const units = unitFiles && ownUnits(unitFiles)
   const every = job.every === undefined ? undefined : everyOne({ ...rest, ...(units && { units }) }, job.every)
   const made = every ?? (job.around && new Neighbourhood(job.around, seed))
+  /** Of the schedules that were given, the first in which a unit has not run. */
+  let doubtful: Schedule | undefined
+  const onTried = (tried: Tried): void => {
+    made?.saw(tried)
+    if (run <= (job.around?.length ?? 0) && whyIdle(tried) !== undefined) doubtful ??= tried.schedule
+  }
   const options: HunterOptions = {
     ...rest,
     ...(units && { units }),
-    ...(made && { onTried: (tried: Tried) => made.saw(tried) }),
+    onTried,
     ...(await ownPromises()),
     // the reference does nothing to its thread
     ...(path !== undefined && { onTrial: (schedule: Schedule) => tell({ kind: 'trial', run, schedule }) }),
@@ -156,7 +163,8 @@ async function work({ job, cells }: ThreadData): Promise<void> {
     const batch = shared.takeBatch()
     if (batch === undefined || (await lookAt(batch))) break
   }
-  const calm = told.size === 0 && !shared.stopped ? calmSchedule(job) : undefined
+  const own = doubtful ? { ...doubtful, ...unitsBrought(doubtful) } : job
+  const calm = told.size === 0 && !shared.stopped ? calmSchedule(own) : undefined
   const tried = calm && hunter.play(calm)
   if (tried && whyIdle(tried) !== undefined) tell({ kind: 'idle', tried })
   if (path !== undefined) await straysHappen()
