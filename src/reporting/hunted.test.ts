@@ -48,6 +48,14 @@ test('a run that held answers for hunts with the same options, and for no other'
   expect(verdictOf(joinHunts([of(open, 1, '--units a'), of(held, 2, '')]), of(held, 3, ''))).toBe('undecided')
 })
 
+test('shards that never put their promise to the test are undecided, though another hunt did', () => {
+  const id = held.judgement.invariants[0]!.id
+  const sought = [1, 2].map((index) => hunted([share({ options: `--invariant ${id}`, of: 2, done: [index] })], [held]))
+  const other = hunted([share({ of: 1, done: [1] })], [held])
+  const judging = { ...other, hunt: { ...other.hunt, judged: { [id]: 1 } } }
+  expect(resultOfHunt(joinHunts([...sought, judging]))?.judgement.verdict).toBe('undecided')
+})
+
 test('shards make one hunt: sums, and each bug once by its smallest schedule, the one that matters most first', () => {
   const all = joinHunts(shards)
   expect(all.hunt).toMatchObject({

@@ -2,7 +2,7 @@
 // whoever gathers them may be a command, a worker or a test.
 
 import { leftOpen, NEVER_JUDGED } from './left-open.ts'
-import type { Find, HuntSummary, RunResult } from './result.ts'
+import type { Find, HuntShare, HuntSummary, RunResult } from './result.ts'
 import { joinShares, missingOf } from './shares.ts'
 
 export interface Hunted {
@@ -30,7 +30,7 @@ export function joinHunts(hunts: readonly Hunted[], lost: readonly string[] = []
   const known = new Set(all.map(({ origin }) => origin?.fingerprint))
   const others = hunts.flatMap(({ runs: each }) => each).filter(({ origin }) => !known.has(origin?.fingerprint))
   const bugs = eachBug([...all, ...others])
-  const runs = bugs.length > 0 ? bugs : standingFor(counted)
+  const runs = bugs.length > 0 ? bugs : standingFor(counted, shares)
   const sum = (of: (hunt: HuntSummary) => number): number => counted.reduce((total, { hunt }) => total + of(hunt), 0)
   const lostBefore = counted.flatMap(({ hunt }) => {
     const ofShares = missingOf(hunt.shares ?? [])
@@ -119,7 +119,7 @@ export function resultOfHunt({ hunt, runs: [shown] }: Hunted): RunResult | undef
 /** A hunt for one promise says nothing where no schedule put that to the test. Beside a shard the others may have. */
 function ifNeverJudged(
   judgement: RunResult['judgement'],
-  { shares = [], judged = {} }: HuntSummary,
+  { shares = [], judged = {} }: Pick<HuntSummary, 'shares' | 'judged'>,
 ): RunResult['judgement'] {
   const sought = shares.flatMap(({ options, of, done }) =>
     done.length === of ? (/--invariant (\S+)/.exec(options)?.[1] ?? []) : [],
@@ -161,15 +161,16 @@ const WORST_FIRST = ['harness-fault', 'violated', 'undecided', 'holds']
  * The run that is shown where nothing was found. Hunts with the same options ask the same, and one run that held answers for all
  * of them. It says nothing of a hunt on another platform, or with other units.
  */
-function standingFor(hunts: readonly Hunted[]): readonly RunResult[] {
+function standingFor(hunts: readonly Hunted[], joined: readonly HuntShare[]): readonly RunResult[] {
   const asked = ({ hunt: { shares = [] } }: Hunted): string =>
     JSON.stringify([...new Set(shares.map(({ options }) => options))].toSorted())
-  const best = [...Map.groupBy(hunts, asked).values()].flatMap((same) =>
-    same
-      .flatMap(({ runs }) => runs)
-      .toSorted(byWorth)
-      .slice(0, 1),
-  )
+  const best = [...Map.groupBy(hunts, asked).values()].flatMap((same) => {
+    const [run] = same.flatMap(({ runs }) => runs).toSorted(byWorth)
+    const options = new Set(same.flatMap(({ hunt }) => hunt.shares ?? []).map((share) => share.options))
+    const shares = joined.filter((share) => options.has(share.options))
+    const judged = counts(same.map(({ hunt }) => hunt.judged ?? {}))
+    return run ? [{ ...run, judgement: ifNeverJudged(run.judgement, { shares, judged }) }] : []
+  })
   const place = ({ judgement }: RunResult): number => WORST_FIRST.indexOf(judgement.verdict)
   return best.toSorted((one, other) => place(one) - place(other) || byWorth(one, other)).slice(0, 1)
 }
