@@ -44,7 +44,7 @@ const NO_PLATFORM = 'is no platform, expected an object with name, proveBoot and
 /** What types would tell, where nobody checks them. Undefined: nothing. */
 export function mistakeIn(platform: Platform): string | undefined {
   if (!isPlatform(platform)) return `this ${NO_PLATFORM}`
-  return mistakeAmong(platform, reference) ?? mistakeAmong(platform.fleet, reference.fleet)
+  return mistakeAmong(platform, { ...reference, programs: undefined }) ?? mistakeAmong(platform.fleet, reference.fleet)
 }
 
 const lettersOf = (name: string): string => (name.toLowerCase().match(/[a-z\d]/g) ?? []).toSorted().join('')

@@ -111,10 +111,8 @@ class StepRunner {
     yield* this.#observed('end', ended)
   }
 
-  /** Histories have called an inconclusive observation `moot` since the first release. */
-  *#observed(what: 'begin' | 'end', { verdict: seen, evidence }: Observation): Program<void> {
-    const verdict = seen === 'inconclusive' ? 'moot' : seen
-    yield* record<ConductorFact>({ kind: 'step.witnessed', ...this.#step, what, verdict, evidence })
+  *#observed(what: 'begin' | 'end', observation: Observation): Program<void> {
+    yield* record<ConductorFact>({ kind: 'step.witnessed', ...this.#step, what, ...asRecorded(observation) })
   }
 
   get #step(): { readonly step: number; readonly does: string } {
@@ -124,4 +122,17 @@ class StepRunner {
 
 function* lasting(ms: number): Program<void> {
   yield* sleep(ms)
+}
+
+/**
+ * Histories have called an inconclusive observation `moot` since the first release. A fault of one's own may say anything, where
+ * nobody checks its types.
+ */
+function asRecorded({ verdict, evidence }: Observation): { verdict: 'seen' | 'moot' | 'unseen'; evidence: string } {
+  if (verdict === 'seen' || verdict === 'unseen') return { verdict, evidence }
+  if (['inconclusive', 'moot'].includes(verdict)) return { verdict: 'moot', evidence }
+  return {
+    verdict: 'unseen',
+    evidence: `its verdict is ${JSON.stringify(verdict)}, expected seen, unseen or inconclusive`,
+  }
 }

@@ -6,6 +6,7 @@ import type { Timed } from '../harness/hunter.ts'
 import type { Tried } from '../harness/trial.ts'
 import type { Platform } from '../machine/platform.ts'
 import { headline, VERDICT_SIGNS, VERDICT_WORDS } from '../reporting/headline.ts'
+import { leftOpen, NEVER_JUDGED } from '../reporting/left-open.ts'
 import type { Origin, RunResult } from '../reporting/result.ts'
 import { describeStep } from '../schedule/words.ts'
 
@@ -15,6 +16,12 @@ export interface Broken {
   /** Where the report goes; absent: in a place of its own. */
   readonly out: string | undefined
 }
+
+/** The run that a hunt shows, where none of its schedules has put the promise to the test. */
+export const neverJudged = (tried: Timed, invariant: string): Timed => ({
+  ...tried,
+  judgement: leftOpen(tried.judgement, [invariant], NEVER_JUDGED),
+})
 
 /**
  * Writes the run's report too.
