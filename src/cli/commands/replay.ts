@@ -1,7 +1,7 @@
 // `seatrial replay PATH`: runs what was run before, from a file alone, and says whether the same came of it. In the
 // simulation the same means the same history, to the byte.
 
-import { basename, join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { violatedBy } from '../../harness/judge.ts'
 import type { Judgement } from '../../invariants/verdict.ts'
 import type { RunResult } from '../../reporting/result.ts'
@@ -28,7 +28,9 @@ export async function replayCommand(given: string, options: ReplayOptions): Prom
     return (await import('./run-containers.ts')).replayContainers(stored, options)
   }
   const before = await readRun(path)
-  refuseWithoutItsPromises(stored, await ownPromises())
+  // whichever file of a run is named, its result says what broke
+  const beside = PLAYABLE.has(basename(path)) ? join(dirname(path), 'result.json') : stored
+  refuseWithoutItsPromises(beside, await ownPromises())
   const about = before ?? (await platformBeside(path))
   const platform = options.platform ?? (about && (await platformOf(path, about)))
   const on = platform === undefined ? {} : { platform }
@@ -36,16 +38,16 @@ export async function replayCommand(given: string, options: ReplayOptions): Prom
   const world = options.world ?? before.world
   const { result, written } = await runSchedule(before.schedule, before.id ?? path, { ...options, ...on, world })
   const code = show(result, written, options.json === true)
-  if (options.json !== true) print(`${paint.dim('replay')}   ${compare(before, result)}`)
+  if (options.json !== true) print(`${paint.dim('replay')}   ${compare(before, result, statOf(beside) !== undefined)}`)
   return code
 }
 
-function compare(before: StoredRun, now: RunResult): string {
+function compare(before: StoredRun, now: RunResult, hasEnded: boolean): string {
   const is = wordsOf(now.judgement)
   const was = before.judgement && wordsOf(before.judgement)
   const verdict =
     was === undefined
-      ? `${is}; the run before was killed`
+      ? `${is}${hasEnded ? '' : '; the run before was killed'}`
       : was === is
         ? `the same verdict as before (${is})`
         : `another verdict: was ${was}, is ${is}`
