@@ -1,7 +1,7 @@
 // What `hunt --around` names: schedules, runs, and folders of either.
 
 import { readdirSync, realpathSync } from 'node:fs'
-import { basename, dirname, join } from 'node:path'
+import { basename, dirname, join, parse, resolve } from 'node:path'
 import { printableLine } from '../../reporting/printable.ts'
 import { count } from '../../reporting/time-words.ts'
 import type { Schedule } from '../../schedule/schedule.ts'
@@ -37,10 +37,14 @@ export async function readAround(paths: readonly string[], typed: string | undef
   for (const file of files) {
     const schedule = await readSchedule(file)
     refuseTypos(file, schedule)
-    schedules.set(JSON.stringify(schedule), schedule)
+    schedules.set(JSON.stringify(schedule), { ...schedule, name: schedule.name ?? nameOf(file) })
   }
   return { schedules: [...schedules.values()], platform: await platformOfAll(files, typed) }
 }
+
+/** By which somebody finds it among the others. */
+const nameOf = (file: string): string =>
+  (SCHEDULES.includes(basename(file)) ? basename(dirname(resolve(file))) : parse(file).name).slice(0, 200)
 
 export const wordsOf = ({ schedules, platform }: Around): string =>
   `${count(schedules.length, 'schedule')}, on ${platform === undefined ? 'the reference' : printableLine(platform)}`

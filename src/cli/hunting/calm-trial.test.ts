@@ -1,4 +1,5 @@
 import { expect, test } from '@jest/globals'
+import { QUICK } from '../../machine/tuning.ts'
 import { cluster } from '../../schedule/arbitrary.ts'
 import { notRunning } from './calm-trial.ts'
 
@@ -22,6 +23,11 @@ test('without a cluster each unit has a machine that suits it, and none is in an
   const rivals = ['a', 'b', 'c', 'd'].map((name) => served(`${name}.service`, '-p 80:80'))
   expect(notRunning({ unitFiles: [db, web, ...rivals] })).toBeUndefined()
   expect(notRunning({ topology, unitFiles: rivals })?.why).toContain('port is already allocated')
+})
+
+test('a unit that takes minutes to start has them, however short the cluster’s runs are', () => {
+  const slow = { ...web, text: `${web.text}TimeoutStartSec=0\nExecStartPre=/usr/bin/sleep 600\n` }
+  expect(notRunning({ topology, tuning: QUICK, unitFiles: [slow] })).toBeUndefined()
 })
 
 test('a unit that fails is named with the variables that it lacks, unless it need not run', () => {

@@ -27,14 +27,29 @@ export interface NotRunning {
 /** Without a cluster each unit has a machine of its own, up to so many: none is then in another's way. */
 const MOST_WORKERS = 16
 
-/** It starts all units, and has no fault. Undefined: there are none, or no machines for them. */
-export function calmSchedule(own: Partial<OwnCluster>): Schedule | undefined {
+/** So long a unit may take to start, where it is on its way at the end of the cluster's own time: a long job, a large image. */
+const SLOW_START_MS = 30 * 60_000
+
+type Given = Partial<OwnCluster> & Pick<Schedule, 'name'>
+
+/** Starts all units without any fault. Undefined: there are none, or no machines for them. */
+export function calmTrial<Run extends Tried>(own: Given, play: (schedule: Schedule) => Run): Run | undefined {
+  const calm = calmSchedule(own)
+  if (calm === undefined) return undefined
+  const tried = play(calm)
+  const hasFailed = tried.recording.events.some(({ kind }) => kind === 'unit.failed')
+  if (whyIdle(tried) === undefined || hasFailed || calm.tuning.settleMs >= SLOW_START_MS) return tried
+  return play({ ...calm, tuning: { ...calm.tuning, settleMs: SLOW_START_MS } })
+}
+
+function calmSchedule(own: Given): Schedule | undefined {
   const { unitFiles, needNotRun = [], tuning = REALISTIC, startsAt, apps } = own
   if (unitFiles === undefined) return undefined
   const topology = own.topology ?? clusterFor(unitFiles)
   const setting = { topology, tuning: tuning.fleet ? tuning : fleetTimes(tuning), startsAt, apps }
   const expect = needNotRun.length > 0 && { expect: { violated: [], notRunning: needNotRun } }
-  const calm = { seatrial: 'schedule', version: 1, name: 'without-faults', seed: 1, steps: [] } as const
+  const name = own.name === undefined ? 'without-faults' : `${own.name.slice(0, 100)}-without-faults`
+  const calm = { seatrial: 'schedule', version: 1, name, seed: 1, steps: [] } as const
   return withUnits({ ...calm, ...setting, ...expect }, unitFiles)
 }
 
@@ -51,10 +66,9 @@ export function whyIdle({ judgement }: Tried): string | undefined {
 
 /** Starts them on the reference. Undefined: all run. */
 export function notRunning(own: Partial<OwnCluster>): NotRunning | undefined {
-  const calm = calmSchedule(own)
-  if (calm === undefined) return undefined
-  const tried = runTrialNow(simWorld, calm, reference)
-  const view = viewOf(calm, tried.recording.events)
+  const tried = calmTrial(own, (schedule) => runTrialNow(simWorld, schedule, reference))
+  if (tried === undefined) return undefined
+  const view = viewOf(tried.schedule, tried.recording.events)
   const why = whyIdle(tried) ?? withoutPlace(view)
   return why === undefined ? undefined : { why, isAll: eventsOf(view, 'unit.up').length === 0 }
 }

@@ -24,7 +24,7 @@ import { ownPromises } from '../own-promises.ts'
 import { PlatformUnfit } from '../../worlds/platform-unfit.ts'
 import { loadPlatform } from '../platforms.ts'
 import { boundedSim, guardProcess, straysHappen } from '../subject.ts'
-import { calmSchedule, whyIdle } from './calm-trial.ts'
+import { calmTrial, whyIdle } from './calm-trial.ts'
 import type { Quiet } from './news.ts'
 import { type Shard, Shared } from './shared.ts'
 
@@ -164,8 +164,7 @@ async function work({ job, cells }: ThreadData): Promise<void> {
     if (batch === undefined || (await lookAt(batch))) break
   }
   const own = doubtful ? { ...doubtful, ...unitsBrought(doubtful) } : job
-  const calm = told.size === 0 && !shared.stopped ? calmSchedule(own) : undefined
-  const tried = calm && hunter.play(calm)
+  const tried = told.size === 0 && !shared.stopped ? calmTrial(own, (calm) => hunter.play(calm)) : undefined
   if (tried && whyIdle(tried) !== undefined) tell({ kind: 'idle', tried })
   if (path !== undefined) await straysHappen()
   const orders = parentPort && on(parentPort, 'message')
