@@ -8,6 +8,7 @@ import { violatedBy } from '../src/harness/judge.ts'
 import { runTrialNow, type Tried } from '../src/harness/trial.ts'
 import type { Platform } from '../src/machine/platform.ts'
 import { reference } from '../src/machine/reference.ts'
+import { TOPOLOGIES } from '../src/machine/topologies.ts'
 import type { Topology } from '../src/machine/topology.ts'
 import { QUICK } from '../src/machine/tuning.ts'
 import { cluster } from '../src/schedule/arbitrary.ts'
@@ -34,6 +35,22 @@ function tryAll(platform: Platform, topology: Topology, mostSteps = 2) {
   }
   return { tried, covered: schedules.covered }
 }
+
+test.each(Object.entries(TOPOLOGIES))('%s, which is known by its name, gets the times that it needs', (_, topology) => {
+  const [first] = everyOne({ topology }, 1).at(0)
+  expect(scheduleSchema.safeParse(first).error).toBeUndefined()
+})
+
+test('each begins with the cluster’s limits, which are no step of its size', () => {
+  const schedules = everyOne({ topology: trio, limits: { app: 2 } }, 1)
+  const lengths = new Set<number>()
+  for (const schedule of schedules.at(0)) {
+    expect(schedule.steps[0]).toEqual({ when: { at: 0 }, do: 'set-max', group: 'app', max: 2 })
+    lengths.add(schedule.steps.length)
+    schedules.saw(runTrialNow(simWorld, schedule, reference))
+  }
+  expect([...lengths]).toEqual([1, 2])
+})
 
 test('no schedule of up to two steps on two machines breaks a promise of the reference', () => {
   const { tried, covered } = tryAll(reference, pair)

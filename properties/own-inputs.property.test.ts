@@ -44,6 +44,16 @@ test('a hunt knows how long somebody’s machines take, and finds that windows a
   expect(outcomeOf({ ...own, maxRuns: 50 }).kind).toBe('held')
 })
 
+test('a hunt keeps somebody’s limit, and finds that two of three members at once are too many', () => {
+  const own = { topology: cluster({ both: 3 }), pace: 'quick', maxRuns: 30 } as const
+  const found = outcomeOf({ ...own, limits: { '': 2 } })
+  expect(found).toMatchObject({ kind: 'found', invariant: 'etcd-quorum' })
+  expect(found.kind === 'found' && found.minimal.schedule.steps).toContainEqual(
+    expect.objectContaining({ do: 'set-max', max: 2 }),
+  )
+  expect(outcomeOf(own).kind).toBe('held')
+})
+
 const WEB = {
   name: 'web@.service',
   text: '[Service]\nExecStart=/usr/bin/app\n\n[X-Fleet]\nMachineMetadata=region=eu\n',

@@ -1,20 +1,21 @@
 // A rollout's plan as a table and a picture.
 
-import type { Setting } from '../machine/setting.ts'
 import type { Topology } from '../machine/topology.ts'
 import type { GroupFigures, Spread } from '../planning/figures.ts'
 import type { Plan } from '../planning/plan.ts'
+import { hasSeasons, type Planned } from '../planning/rollout.ts'
 import { count, spell } from '../reporting/time-words.ts'
 import { paint, print } from './terminal.ts'
 
-export function printPlan({ topology }: Setting, plans: readonly Plan[]): void {
+export function printPlan(setting: Planned, plans: readonly Plan[]): void {
+  const { topology } = setting
   const [first] = plans
   if (!first) return
   print(
-    `A release reaches ${count(topology.machines.length, 'machine')}, in ${count(first.rollouts, 'simulated rollout')} from any time of the week.`,
+    `A release reaches ${count(topology.machines.length, 'machine')}, in ${count(first.rollouts, 'simulated rollout')} from any time of the ${hasSeasons(topology) ? 'year' : 'week'}.`,
   )
   print()
-  const rows = plans.flatMap((plan) => plan.groups.map((group) => rowOf(plan, group, topology)))
+  const rows = plans.flatMap((plan) => plan.groups.map((group) => rowOf(plan, group, setting)))
   table([
     ['group', 'at once', 'half have it', 'all have it', 'longest wait for others', 'left when the window closed'],
     ...rows,
@@ -26,7 +27,7 @@ export function printPlan({ topology }: Setting, plans: readonly Plan[]): void {
   for (const plan of plans) {
     for (const [id, times] of Object.entries(plan.broken)) {
       print(
-        `${paint.red('not safe')}  with ${atOnce(plan)} at once ${id} broke in ${count(times, 'rollout')} of ${plan.rollouts}`,
+        `${paint.red('not safe')}  ${plan.max === undefined ? '' : `with ${plan.max} at once `}${id} broke in ${count(times, 'rollout')} of ${plan.rollouts}`,
       )
     }
   }
@@ -65,15 +66,20 @@ const nameOf = (group: string): string => (group === '' ? 'default' : group)
 const rowOf = (
   plan: Plan,
   { group, machines, half, all, wait, left, hasWindows }: GroupFigures,
-  { machines: specs }: Topology,
+  { topology, limits }: Planned,
 ): readonly string[] => [
   `${nameOf(group)} (${machines})`,
-  specs.some((spec) => spec.group === group && spec.strategy === 'reboot') ? 'no limit' : atOnce(plan),
+  topology.machines.some((spec) => spec.group === group && spec.strategy === 'reboot')
+    ? 'no limit'
+    : String(plan.max ?? limits?.[group] ?? 1),
   times(half, plan),
   times(all, plan),
-  wait.most > 0 ? times(wait, plan) : half.median === Infinity ? '' : 'none', // a wait is known once it is over
+  wait.most > 0 ? [wait.median, wait.most].map(waited).join(', ') : half.median === Infinity ? '' : 'none',
   hasWindows ? `${left.median}, ${left.most}` : '',
 ]
+
+/** One that the rollout has not seen the end of began at any time. */
+const waited = (ms: number): string => (ms === Infinity ? 'not over' : after(ms))
 
 const times = ({ median, most }: Spread, plan: Plan): string => `${afterIn(plan, median)}, ${afterIn(plan, most)}`
 

@@ -39,6 +39,17 @@ test('a unit is taken whichever step brings its file', async () => {
   expect((await clusterOf(file)).unitFiles).toEqual([{ name: 'web.service', text }])
 })
 
+test('a limit that is set at the beginning, and never again, is part of the cluster', async () => {
+  const setMax = (group: string, at: number) => ({ when: { at }, do: 'set-max', group, max: 2 })
+  const groups = { etcd: 3, a: { machines: 4, max: 3 }, b: 3, c: 3, d: 3 }
+  const steps = [setMax('b', 0), setMax('c', 1), setMax('d', 0), setMax('d', 9)]
+  const file = join(folder, 'limits.json')
+  writeFileSync(file, JSON.stringify({ seatrial: 'cluster', version: 1, groups, steps }))
+  const limited = await clusterOf(file)
+  expect(limited.limits).toEqual({ a: 3, b: 2 })
+  expect(takenFrom(limited, undefined)).toMatch(/^16 machines, set-max 2 for b, set-max 3 for a and all times/)
+})
+
 test('a unit need not run where no step starts it, or the file says so', async () => {
   const step = { when: { at: 0 }, do: 'start-unit', machine: 'm0', file: '[Service]\nExecStart=/bin/false\n' }
   const steps = ['a', 'b', 'c'].map((name) => ({

@@ -8,6 +8,7 @@ import { REALISTIC } from '../machine/tuning.ts'
 import { hasHours, spansOf, startOf } from '../machine/window.ts'
 import { count } from '../reporting/time-words.ts'
 import type { Pace } from '../schedule/arbitrary.ts'
+import { type Limits, limitsIn } from '../schedule/own-policy.ts'
 import { pacedFor } from '../schedule/own-times.ts'
 import { unitsBrought } from '../schedule/with-units.ts'
 import { UsageError } from './exit.ts'
@@ -25,6 +26,7 @@ export const WITH_FLEET = 'expected a group with "units: {}", or in a schedule a
 /** A cluster as a hunt takes it. */
 export interface OwnCluster extends Omit<Partial<Setting>, 'topology'> {
   readonly topology: Topology
+  readonly limits?: Limits | undefined
   /** The units that its file brings. */
   readonly unitFiles?: readonly DrawnUnit[] | undefined
   /** Those of them that its steps do not start, or do not expect to run. */
@@ -41,17 +43,19 @@ export async function clusterOf(text: string): Promise<OwnCluster> {
   const { topology, tuning, startsAt, apps, steps } = await readSetting(text)
   const brings = steps.some((step) => 'file' in step)
   const units = brings && hasFleet(topology) ? unitsBrought(await readSchedule(text)) : {}
-  return { topology, tuning, startsAt, apps, ...units }
+  const limits = limitsIn(steps)
+  return { topology, tuning, startsAt, apps, ...(Object.keys(limits).length > 0 && { limits }), ...units }
 }
 
 /** What a hunt makes of a cluster's file, as one line. */
 export function takenFrom(
-  { topology, tuning, startsAt, apps, unitFiles = [] }: OwnCluster,
+  { topology, tuning, startsAt, apps, limits = {}, unitFiles = [] }: OwnCluster,
   pace: Pace | undefined,
 ): string {
   const kept = [
     count(topology.machines.length, 'machine'),
     ...(topology.machines.some(hasHours) ? ['their windows'] : []),
+    ...Object.entries(limits).map(([group, max]) => `set-max ${max}${group === '' ? '' : ` for ${group}`}`),
     ...(startsAt === undefined ? [] : [`the calendar (${startsAt})`]),
     ...(apps === undefined ? [] : ['the apps']),
     ...(unitFiles.length === 0 ? [] : [count(unitFiles.length, 'unit')]),

@@ -24,7 +24,7 @@ export interface Arrival {
   readonly afterMs: number | undefined
   /** From publication until it began to reboot. Absent: it never did. */
   readonly rebootsMs: number | undefined
-  /** How long it was ready to reboot and another one had the lock. */
+  /** How long it was ready to reboot and another one had the lock. Infinity: it still waited at the end. */
   readonly waitedMs: number
   /** The first window that was open after the publication was over, and the machine had not begun to reboot. */
   readonly missedWindow: boolean
@@ -40,12 +40,12 @@ export function arrivalsIn({ topology, startsAt }: Schedule, events: readonly Ev
   return topology.machines
     .filter(({ spare }) => !spare)
     .map((spec) => {
-      const { rebooted, good, waitedMs } = seen.get(spec.id) ?? new Way()
+      const { rebooted, good, waitedMs, waits } = seen.get(spec.id) ?? new Way()
       const window = windowOf(spec)
       const wall = startOf(startsAt) + published
       const closesMs = window ? openAround(window, wall).to - wall : Infinity
       return {
-        ...{ machine: spec.id, group: spec.group, waitedMs },
+        ...{ machine: spec.id, group: spec.group, waitedMs: waits ? Infinity : waitedMs },
         afterMs: good && good - published,
         rebootsMs: rebooted && rebooted - published,
         missedWindow: window !== undefined && (rebooted === undefined || rebooted - published > closesMs),
@@ -70,6 +70,10 @@ class Way {
   good: number | undefined
   waitedMs = 0
   #busySince: number | undefined
+
+  get waits(): boolean {
+    return this.#busySince !== undefined && this.rebooted === undefined
+  }
 
   see({ kind, at }: Event): void {
     switch (kind) {

@@ -2,8 +2,10 @@ import { expect, test } from '@jest/globals'
 import type { MachineSpec, Topology } from '../machine/topology.ts'
 import { REALISTIC_UPDATES } from '../machine/tuning.ts'
 import { cluster } from '../schedule/arbitrary.ts'
+import type { Limits } from '../schedule/own-policy.ts'
 import { simWorld } from '../worlds/sim/sim-world.ts'
 import { plan, type Plan, simulated } from './plan.ts'
+import { rolloutOf } from './rollout.ts'
 
 const pool = (having: Partial<MachineSpec> = {}): Topology => ({
   machines: cluster({ members: 1, workers: 3 }).machines.map((machine) =>
@@ -11,8 +13,8 @@ const pool = (having: Partial<MachineSpec> = {}): Topology => ({
   ),
 })
 
-function planned(topology: Topology, max?: number, tuning = REALISTIC_UPDATES): Plan {
-  const setting = { topology, tuning }
+function planned(topology: Topology, max?: number, tuning = REALISTIC_UPDATES, limits?: Limits): Plan {
+  const setting = { topology, tuning, limits }
   const planning = plan(setting, 3, max)
   for (let next = planning.next(); ;) {
     if (next.done) return next.value
@@ -43,6 +45,29 @@ test('with a window machines wait for it, and too short a one leaves some behind
   const short = appOf(planned(pool({ window: { start: '04:00', length: '1m' } })))
   expect(short.left.median).toBeGreaterThan(0)
   expect(short.all.median).toBeGreaterThan(day)
+})
+
+test('a cluster’s own limits hold, unless the plan is for another', () => {
+  const window = { start: '04:00', length: '1h' }
+  const brokenWith = (max?: number) => planned(pool({ window }), max, REALISTIC_UPDATES, { app: 3 }).broken
+  expect(brokenWith()).toHaveProperty(['never-all-rebooting'])
+  expect(brokenWith(1)).toEqual({})
+})
+
+test('a wait that is not over at the end is not none', () => {
+  const { wait } = appOf(planned(pool(), 0))
+  expect(wait).toEqual({ median: Infinity, most: Infinity })
+})
+
+test('where clocks change for the summer rollouts begin in every month, and else in one week', () => {
+  const months = (timeZone: string) => {
+    const setting = {
+      topology: pool({ window: { start: '04:00', length: '1h' }, timeZone }),
+      tuning: REALISTIC_UPDATES,
+    }
+    return new Set(Array.from({ length: 52 }, (_, number) => rolloutOf(setting, number).startsAt?.slice(5, 7))).size
+  }
+  expect([months('Europe/Berlin'), months('Asia/Tokyo')]).toEqual([12, 1])
 })
 
 test('a release waits for the end of a blackout, and other weeks know of none', () => {

@@ -4,15 +4,14 @@ import type { MachineId } from '../history/event.ts'
 import { violatedBy } from '../harness/judge.ts'
 import { runTrialNow } from '../harness/trial.ts'
 import { reference } from '../machine/reference.ts'
-import type { Setting } from '../machine/setting.ts'
 import { groupsOf, type Topology } from '../machine/topology.ts'
 import type { InstantWorld } from '../worlds/world.ts'
 import { type Arrival, arrivalsIn, publishedAt, type Rollout } from './arrivals.ts'
 import { type GroupFigures, figuresOf, spanOf } from './figures.ts'
-import { lastDayOf, rolloutOf, type RolloutOptions } from './rollout.ts'
+import { lastDayOf, type Planned, rolloutOf, type RolloutOptions } from './rollout.ts'
 
 export interface Plan {
-  /** How many machines of a group may reboot at once. */
+  /** How many machines of a group may reboot at once; undefined: as the cluster's limits say. */
   readonly max: number | undefined
   readonly rollouts: number
   /** When the last machine of all had the release, and so how long the curves are. */
@@ -53,7 +52,7 @@ export interface Asked extends RolloutOptions {
 }
 
 /** How one goes. Each is the same wherever it is simulated. */
-export function simulated(world: InstantWorld, setting: Setting, { number, ...options }: Asked): Rollout {
+export function simulated(world: InstantWorld, setting: Planned, { number, ...options }: Asked): Rollout {
   const { schedule, recording, judgement } = runTrialNow(world, rolloutOf(setting, number, options), reference)
   const { verdict, waits = [] } = judgement
   const isCut = verdict === 'undecided' || verdict === 'harness-fault' || waits.some(({ forGood }) => !forGood)
@@ -67,11 +66,11 @@ export function simulated(world: InstantWorld, setting: Setting, { number, ...op
 
 /** Yields rollouts, none of which needs another, and is resumed with how they went, in the same order. */
 export function* plan(
-  setting: Setting,
+  setting: Planned,
   rollouts: number,
   max?: number,
 ): Generator<readonly Asked[], Plan, readonly Rollout[]> {
-  const { topology } = setting
+  const { topology, limits } = setting
   const ordinary = yield Array.from({ length: rollouts }, (_, number) => ({ number, max }))
   const arrivals = ordinary.map((rollout) => rollout.arrivals)
   const [first = []] = arrivals
@@ -86,7 +85,9 @@ export function* plan(
     ...blackouts.map((blackout) => ({ number: 0, max, blackout })),
   ]
   const arrivedIn = (index: number): readonly Arrival[] => others[index]?.arrivals ?? []
-  const losses = gone.map(({ group, lost }, index) => lossOf(topology, others[index], group, lost, max))
+  const losses = gone.map(({ group, lost }, index) =>
+    lossOf(topology, others[index], group, lost, max ?? limits?.[group]),
+  )
   const reached = new Set(first.flatMap(({ machine, afterMs }) => (afterMs === undefined ? [] : [machine])))
   const freezes = blackouts.map((dates, index) => {
     const times = arrivedIn(gone.length + index).flatMap(({ machine, afterMs = Infinity }) =>

@@ -4,10 +4,11 @@
 import type { Setting } from '../machine/setting.ts'
 import { groupsOf, hasUpdates, membersOf, type Topology } from '../machine/topology.ts'
 import { startingAt } from '../machine/window.ts'
-import { spanOfDates } from '../machine/window-dates.ts'
+import { clockChanges, spanOfDates } from '../machine/window-dates.ts'
 import { timesOf } from '../machine/window-times.ts'
 import type { MachineId } from '../history/event.ts'
 import { RandomStream } from '../runtime/random.ts'
+import type { Limits } from '../schedule/own-policy.ts'
 import type { Schedule, Step } from '../schedule/schedule.ts'
 import { CHANNEL_ORDER } from '../updates/rollout/catalogue.ts'
 
@@ -41,8 +42,23 @@ const RECONCILE_MS = 900_000
 /** A Monday, as good as any. */
 const SOME_WEEK = Date.UTC(2026, 0, 5)
 
+/** A cluster, and its policy. */
+export interface Planned extends Setting {
+  readonly limits?: Limits | undefined
+}
+
+/** Whether the windows of some machines move against those of UTC in the course of a year. */
+export const hasSeasons = ({ machines }: Topology): boolean =>
+  [...new Set(machines.flatMap(({ window, timeZone }) => (window && timeZone) ?? []))].some(
+    (zone) => clockChanges(zone, { from: SOME_WEEK, to: SOME_WEEK + WEEKS * WEEK_MS }).length > 0,
+  )
+
+const WEEKS = 52
+/** So many weeks lie between two rollouts: a few are spread over the year, and as many as it has weeks meet each. */
+const WEEKS_APART = 21
+
 export interface RolloutOptions {
-  /** How many machines of each group may reboot at once; absent: one. */
+  /** How many machines of each group may reboot at once; absent: as the cluster's limits say. */
   readonly max?: number | undefined
   /** Loses the power for good as it reboots. */
   readonly lost?: MachineId | undefined
@@ -64,26 +80,30 @@ export function lastDayOf(dates: string, { machines }: Topology): { readonly at:
 }
 
 /** The schedule of one of many: each has a number. */
-export function rolloutOf(setting: Setting, number: number, options: RolloutOptions = {}): Schedule {
+export function rolloutOf({ limits, ...setting }: Planned, number: number, options: RolloutOptions = {}): Schedule {
   const { max, lost, blackout } = options
   const { tuning } = setting
   const topology = blackout === undefined ? withoutBlackouts(setting.topology) : setting.topology
-  const week = new RandomStream(number, 'planning').below(WEEK_MS)
+  const week = hasSeasons(topology) ? (number * WEEKS_APART) % WEEKS : 0
+  const sinceMs = week * WEEK_MS + new RandomStream(number, 'planning').below(WEEK_MS)
   // machines that wait for a window are at rest, so that a storm is over; only what happens in one can lose a machine
   const longest = longestMs(topology) + (blackout === undefined ? 0 : DAY_MS)
   const [stormMs, settleMs] = lost === undefined ? [DAY_MS, longest] : [longest, DAY_MS]
-  const groups = max === undefined || membersOf(topology).length === 0 ? [] : groupsOf(topology)
+  const groups = membersOf(topology).length === 0 ? [] : groupsOf(topology)
   return {
     ...{ seatrial: 'schedule', version: 1, seed: number },
     ...{ ...setting, topology },
     startsAt:
       blackout === undefined
-        ? (setting.startsAt ?? startingAt(SOME_WEEK + week))
+        ? (setting.startsAt ?? startingAt(SOME_WEEK + sinceMs))
         : startingAt(lastDayOf(blackout, topology).at - PUBLISHED_AT_MS),
     tuning: { ...tuning, reconcileMs: RECONCILE_MS, stormMs: PUBLISHED_AT_MS + stormMs, settleMs },
     inTurn: true,
     steps: [
-      ...groups.map((group): Step => ({ when: { at: 0 }, do: 'set-max', group, max: max ?? 1 })),
+      ...groups.flatMap((group): Step[] => {
+        const most = max ?? limits?.[group]
+        return most === undefined ? [] : [{ when: { at: 0 }, do: 'set-max', group, max: most }]
+      }),
       ...(lost === undefined
         ? []
         : [{ when: { on: 'reboot.started', machine: lost, plusMs: 0 }, do: 'power-cut', machine: lost } as const]),

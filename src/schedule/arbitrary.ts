@@ -15,7 +15,7 @@ import { withFleet, withFleetTimes, withHabits, withoutDuty } from './fleet-arbi
 import { withTimeForFloors } from './left-behind-arbitrary.ts'
 import { withLateChanges } from './late-changes-arbitrary.ts'
 import { atAnyEdge } from './own-calendar.ts'
-import { withItsPolicy } from './own-policy.ts'
+import { type Limits, stepsFor, withItsPolicy } from './own-policy.ts'
 import { atPace, edgesOf, pacedFor } from './own-times.ts'
 import { keptClosed } from './regrouped-arbitrary.ts'
 import { withSameId } from './same-id-arbitrary.ts'
@@ -43,6 +43,8 @@ export interface ScheduleOptions {
   /** What the calendar shows when a run begins on that cluster (absent: it is drawn), and how its apps behave: see `Setting`. */
   readonly startsAt?: string | undefined
   readonly apps?: Setting['apps']
+  /** How many of its machines may reboot at once as a run begins, by group. Absent: one. */
+  readonly limits?: Limits | undefined
   /** Absent: sometimes. */
   readonly updates?: DrawnUpdates
   /** Absent: sometimes. */
@@ -96,7 +98,7 @@ const SEEDS = fc.noBias(fc.nat({ max: 0x7fffffff }))
 
 /** Without a cluster of one's own, what it is for must be known: always or never. */
 function schedulesOf(options: ScheduleOptions): fc.Arbitrary<Schedule> {
-  const { topology, maxSteps, units = SAMPLE_UNITS } = options
+  const { topology, limits, maxSteps, units = SAMPLE_UNITS } = options
   const plain = withUnits(options, settings(options))
   /** @param oneIn of so many clusters one has hours and strategies of its own */
   const clusters = (oneIn: number): fc.Arbitrary<Setting> =>
@@ -104,7 +106,10 @@ function schedulesOf(options: ScheduleOptions): fc.Arbitrary<Schedule> {
   const seeded = (setting: Setting, storms: fc.Arbitrary<readonly Step[]>): fc.Arbitrary<Schedule> =>
     fc.tuple(SEEDS, storms).map(([seed, steps]) => {
       const schedule = { seatrial: 'schedule' as const, version: 1 as const, seed, ...setting, steps }
-      if (topology) return withShortHangs(withItsPolicy(withLateChanges(schedule)))
+      if (topology) {
+        const own = withItsPolicy(withLateChanges(schedule))
+        return withShortHangs({ ...own, steps: [...stepsFor(limits), ...own.steps] })
+      }
       const varied = withSmallPages(withSameId(options.turns === true ? apartInTurns(schedule) : schedule))
       return withShortHangs(withLateChanges(withTimeForFloors(varied)))
     })

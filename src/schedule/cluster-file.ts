@@ -9,6 +9,7 @@ import { hasFleet, hasUpdates, type MachineSpec, membersOf, STRATEGIES } from '.
 import { QUICK, QUICK_UPDATES, REALISTIC, REALISTIC_UPDATES } from '../machine/tuning.ts'
 import { durationIn } from './duration-text.ts'
 import { fleetTimes } from './fleet-arbitrary.ts'
+import { stepsFor } from './own-policy.ts'
 import { withTimeForTurns } from './own-times.ts'
 import { datesSchema, MOST_MACHINES, type SettingProblem, settingProblems } from './setting-schema.ts'
 
@@ -40,6 +41,12 @@ const groupSchema = z.strictObject({
     .enum(STRATEGIES)
     .optional()
     .describe('How they go about a reboot. Absent: etcd-lock, one after the other'),
+  max: z
+    .int()
+    .min(1)
+    .max(MOST_MACHINES)
+    .optional()
+    .describe('How many of them may reboot at once, as a step set-max at the beginning says. Absent: one'),
   window: z
     .string()
     .refine((text) => problemOf(text) === undefined, { error: ({ input }) => problemOf(String(input)) ?? '' })
@@ -120,7 +127,11 @@ type ClusterFile = z.infer<typeof clusterFileSchema>
 
 /** What a schedule says of the same cluster, to be checked as one. */
 export function scheduleOf(file: ClusterFile): object {
-  const { startsAt, apps, steps = [] } = file
+  const { startsAt, apps, groups, steps = [] } = file
+  const limits = Object.entries(groups).flatMap(([name, group]) => {
+    const { max } = full(group)
+    return max === undefined ? [] : stepsFor({ [name]: max })
+  })
   return {
     seatrial: 'schedule',
     version: 1,
@@ -128,7 +139,7 @@ export function scheduleOf(file: ClusterFile): object {
     ...(startsAt !== undefined && { startsAt }),
     ...(apps && { apps }),
     ...settingOf(file),
-    steps,
+    steps: [...steps, ...limits], // behind, so that a message counts steps as the file does
   }
 }
 

@@ -32,6 +32,7 @@ groups:
   etcd: ${members}
   app:
     machines: ${workers}
+${field('max', undefined, '2', 'how many may reboot at once; absent: one')}
 ${field('window', window, '"Sat 22:30 90m"', 'when they may reboot; absent: at any time')}
 ${field('timeZone', timeZone, 'Europe/Berlin', 'what their clocks show; absent: UTC')}
 ${field('channel', channel, 'beta', 'where updates come from; absent: stable')}

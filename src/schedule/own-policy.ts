@@ -2,12 +2,27 @@
 // where the policy rests on those: that it is unsafe without them is no find.
 
 import { type MachineSpec, machineOf, strategyOf, type Topology } from '../machine/topology.ts'
-import type { Operation, Schedule } from './schedule.ts'
+import type { Operation, Schedule, Step } from './schedule.ts'
 
 export function withItsPolicy(schedule: Schedule): Schedule {
   const { topology, steps } = schedule
   return { ...schedule, steps: steps.filter((step) => !undoesPolicy(step, topology)) }
 }
+
+/** How many machines of a group may reboot at once, by its name. Of the others one may. */
+export type Limits = Readonly<Record<string, number>>
+
+/** Those that are set at the beginning and never again: they are the cluster's policy, and nothing that happens to it. */
+export function limitsIn(steps: readonly Step[]): Limits {
+  const set = steps.filter((step) => step.do === 'set-max')
+  const lasting = set.filter(
+    ({ when, group }) => 'at' in when && when.at === 0 && set.filter((other) => other.group === group).length === 1,
+  )
+  return Object.fromEntries(lasting.map(({ group, max }) => [group, max]))
+}
+
+export const stepsFor = (limits: Limits = {}): readonly Step[] =>
+  Object.entries(limits).map(([group, max]) => ({ when: { at: 0 }, do: 'set-max', group, max }))
 
 export function undoesPolicy(step: Operation, topology: Topology): boolean {
   if (step.do !== 'configure') return false

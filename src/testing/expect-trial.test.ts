@@ -75,6 +75,7 @@ test('what is misspelt is refused, and not left out', async () => {
   await expect(expectTrial(reference).toHold({ promises: [noReboots] } as object)).rejects.toThrow('no option promises')
   expect(() => expectTrial({ ...reference, *lockDeamon() {} } as Platform)).toThrow('expected lockDaemon')
   expect(() => expectTrial({ ...reference, *lockDemon() {} } as Platform)).toThrow('expected lockDaemon')
+  expect(() => expectTrial({ ...reference, program: {} } as Platform)).toThrow('expected programs')
   const myLockDaemon = uncoordinated.lockDaemon
   expect(() => expectTrial({ ...uncoordinated, myLockDaemon } as Platform)).not.toThrow()
   expect(() => expectTrial({ default: reference } as unknown as Platform)).toThrow('is no platform')
@@ -209,4 +210,25 @@ test('a fault of one’s own is drawn, judged and made small like the others', a
   }
   const found = expectTrial(reference).toHold({ faults: [nap], invariants: [noNaps], runs: 500, out })
   await expect(found).rejects.toThrow(/1\. at 0 s: let m\d sleep for \d+ s\n/)
+})
+
+test('a fault of one’s own whose probe says something unknown is not taken for one that took effect', async () => {
+  const doze = defineFault({
+    do: 'doze',
+    schema: z.strictObject({ do: z.literal('doze') }),
+    arbitrary: () => undefined,
+    words: () => 'doze',
+    *apply() {
+      yield* freeze('m0')
+      return {
+        *begun() {
+          yield* thaw('m0')
+          return { verdict: 'not-seen', evidence: 'it is awake' }
+        },
+      } as never
+    },
+  })
+  const steps = [...oneReboot.steps, { when: { at: 0 }, do: 'doze' }] as Schedule['steps']
+  const tried = expectTrial(reference).toHoldOn({ ...oneReboot, steps }, { faults: [doze], out })
+  await expect(tried).rejects.toThrow('its verdict is "not-seen", expected seen')
 })

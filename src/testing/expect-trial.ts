@@ -10,12 +10,11 @@ import type { OwnPromises } from '../harness/judge.ts'
 import { runTrialNow, type Tried } from '../harness/trial.ts'
 import { suggestion } from '../machine/meant.ts'
 import type { Platform } from '../machine/platform.ts'
-import { leftOpen, NEVER_JUDGED } from '../reporting/left-open.ts'
 import type { ScheduleOptions } from '../schedule/arbitrary.ts'
 import { kinds } from '../schedule/kinds.ts'
 import { addKinds, type OwnKinds } from '../schedule/own-kinds.ts'
 import type { Schedule } from '../schedule/schedule.ts'
-import type { Broken, reportOf } from './failure.ts'
+import type { Broken, neverJudged, reportOf } from './failure.ts'
 import { testTimeMs } from './time-limit.ts'
 
 export interface OnOneSchedule extends OwnPromises, OwnKinds {
@@ -94,13 +93,14 @@ interface TimeOfTest {
   readonly limitMs: number
   readonly passedMs: () => number
   readonly reportOf: typeof reportOf
+  readonly neverJudged: typeof neverJudged
 }
 
 /** What reports a failure is loaded before there is one: then there may be no time left. */
 async function timeOfTest(): Promise<TimeOfTest> {
   const began = performance.now()
-  const { reportOf } = await import('./failure.ts')
-  return { limitMs: await testTimeMs(), passedMs: () => performance.now() - began, reportOf }
+  const { reportOf, neverJudged } = await import('./failure.ts')
+  return { limitMs: await testTimeMs(), passedMs: () => performance.now() - began, reportOf, neverJudged }
 }
 
 async function huntInTime(platform: Platform, options: ToHoldOptions, at: string): Promise<HuntTally> {
@@ -125,10 +125,11 @@ async function huntInTime(platform: Platform, options: ToHoldOptions, at: string
       throw await failed(platform, { tried: outcome.tried, origin: { seed, run: outcome.run }, out }, at, time)
     case 'held': {
       const { tally, eventful } = outcome
-      const never = drawn.invariant === undefined || tally.judged[drawn.invariant] ? [] : [drawn.invariant]
-      const tried = { ...eventful, judgement: leftOpen(eventful.judgement, never, NEVER_JUDGED) }
+      const { invariant } = drawn
+      const isOpen = invariant !== undefined && !tally.judged[invariant]
+      const tried = isOpen ? time.neverJudged(eventful, invariant) : eventful
       // a short hunt may have drawn nothing but steps that came to nothing
-      const isDoubted = tally.runs === tally.undecided || tally.broken !== undefined || never.length > 0
+      const isDoubted = isOpen || tally.runs === tally.undecided || tally.broken !== undefined
       if (isDoubted && tried.judgement.verdict !== 'holds') throw await failed(platform, { tried, out }, at, time)
       return tally
     }
@@ -138,7 +139,7 @@ async function huntInTime(platform: Platform, options: ToHoldOptions, at: string
 const OPTIONS: Readonly<Record<keyof ToHoldOptions, true>> = {
   ...{ runs: true, seed: true, invariant: true, out: true, invariants: true, goals: true, faults: true, actions: true },
   ...{ pace: true, topology: true, tuning: true, startsAt: true, apps: true, updates: true, fleet: true, turns: true },
-  ...{ units: true, maxSteps: true, without: true },
+  ...{ units: true, maxSteps: true, limits: true, without: true },
 }
 
 const HOW_OFTEN = ['never', 'sometimes', 'always']

@@ -58,7 +58,7 @@ export async function begin(keys: Keys, wanted: Wanted): Promise<Campaign> {
 const TYPED: Partial<Record<string, string>> = {
   maxRuns: '--runs',
   unitFiles: '--units',
-  ...Object.fromEntries(['tuning', 'startsAt', 'apps', 'needNotRun'].map((key) => [key, '--topology'])),
+  ...Object.fromEntries(['tuning', 'startsAt', 'apps', 'limits', 'needNotRun'].map((key) => [key, '--topology'])),
 }
 
 function optionsThatDiffer(here: Campaign['hunt'], there: Campaign['hunt']): readonly string[] {

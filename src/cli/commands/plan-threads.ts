@@ -4,18 +4,18 @@
 import { once } from 'node:events'
 import { availableParallelism } from 'node:os'
 import { Worker } from 'node:worker_threads'
-import type { Setting } from '../../machine/setting.ts'
 import type { Rollout } from '../../planning/arrivals.ts'
 import { type Asked, plan, type Plan } from '../../planning/plan.ts'
+import type { Planned } from '../../planning/rollout.ts'
 
 const THREAD = new URL(`./plan-thread${import.meta.url.endsWith('.ts') ? '.ts' : '.js'}`, import.meta.url)
 
 export class PlanThreads implements AsyncDisposable {
-  readonly #setting: Setting
+  readonly #setting: Planned
   readonly #signal: AbortSignal
   readonly #workers: readonly Worker[]
 
-  constructor(setting: Setting, signal: AbortSignal, workers = availableParallelism()) {
+  constructor(setting: Planned, signal: AbortSignal, workers = availableParallelism()) {
     this.#setting = setting
     this.#signal = signal
     this.#workers = Array.from({ length: workers }, () => new Worker(THREAD, { workerData: setting }))

@@ -6,6 +6,7 @@ import type { Setting } from '../../machine/setting.ts'
 import { hasFleet, hasUpdates } from '../../machine/topology.ts'
 import { REALISTIC, REALISTIC_UPDATES } from '../../machine/tuning.ts'
 import type { Plan } from '../../planning/plan.ts'
+import type { Planned } from '../../planning/rollout.ts'
 import { parseSchedule, ScheduleInvalid } from '../../schedule/codec.ts'
 import { problemOf } from '../../schedule/cluster-file.ts'
 import { durationIn } from '../../schedule/duration-text.ts'
@@ -20,7 +21,7 @@ import { printPlan } from '../plan-words.ts'
 import { progress } from '../progress.ts'
 import { refuse } from '../slips.ts'
 import { print } from '../terminal.ts'
-import { clusterOf } from '../topologies.ts'
+import { clusterOf, type OwnCluster } from '../topologies.ts'
 import { PlanThreads } from './plan-threads.ts'
 
 interface PlanOptions {
@@ -70,7 +71,7 @@ export const planOptions = (command: Command): Command =>
     .addOption(
       new Option('--max <numbers>', 'how many of a group may reboot at once; several are compared: 1,2,4')
         .argParser((text) => text.split(',').map((one) => wholeNumber(one.trim())))
-        .default([undefined], 'one'),
+        .default([undefined], 'as the file says, else one'),
     )
     .addOption(new Option('--rollouts <number>', 'how many to simulate').argParser(wholeNumber).default(100))
     .option('--json', 'print the figures as JSON, and nothing else')
@@ -96,18 +97,22 @@ export async function planCommand(given: string | undefined, options: PlanOption
   return plans.some(({ broken }) => Object.keys(broken).length > 0) ? EXIT.violated : EXIT.holds
 }
 
-async function settingOf(given: string | undefined, { members, workers, window, boot }: PlanOptions): Promise<Setting> {
+async function settingOf(given: string | undefined, { members, workers, window, boot }: PlanOptions): Promise<Planned> {
   if (given !== undefined && (members ?? workers ?? window) !== undefined) {
     throw new UsageError(
       `${given} says which machines there are: --members, --workers and --window are for a cluster without a file`,
     )
   }
-  const { topology, tuning: own } = given === undefined ? clusterWith(members, workers, window) : await clusterOf(given)
+  const {
+    topology,
+    tuning: own,
+    limits,
+  }: OwnCluster = given === undefined ? clusterWith(members, workers, window) : await clusterOf(given)
   refuse(given ?? '', channelSlips(topology, CHANNEL_ORDER))
   const realistic = hasUpdates(topology) ? REALISTIC_UPDATES : REALISTIC
   const paced = own ? pacedFor(own, realistic) : realistic
   const tuning = hasFleet(topology) ? fleetTimes(paced) : paced
-  return { topology, tuning: { ...tuning, ...(boot !== undefined && { bootMs: boot }) } }
+  return { topology, limits, tuning: { ...tuning, ...(boot !== undefined && { bootMs: boot }) } }
 }
 
 /** As `seatrial init` writes it. */

@@ -68,8 +68,8 @@ function runsOf(outcome: HuntOutcome, seed: number, about: AboutHunt): readonly 
 
 /** All that decides which schedules are drawn, and on what they run, but for the seed. Of files a digest will do. */
 function optionsOf({ platform, pace, updates, fleet, invariant, without, every, ...files }: HuntJob): string {
-  const { topology, tuning, startsAt, apps, unitFiles, around } = files
-  const own = { topology: topology && { topology, tuning, startsAt, apps }, units: unitFiles, around }
+  const { topology, tuning, startsAt, apps, limits, unitFiles, around } = files
+  const own = { topology: topology && { topology, tuning, startsAt, apps, limits }, units: unitFiles, around }
   const options = [
     ...Object.entries({ platform, pace, updates, fleet, invariant, without: without?.join(','), every }),
     ...Object.entries(own).map(([name, value]) => [name, value && digest(JSON.stringify(value))] as const),

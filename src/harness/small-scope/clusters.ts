@@ -2,19 +2,29 @@
 
 import { ownUnits } from '../../actions/unit-pool.ts'
 import type { Setting } from '../../machine/setting.ts'
-import type { MachineSpec, Topology } from '../../machine/topology.ts'
+import { hasFleet, hasUpdates, type MachineSpec, type Topology } from '../../machine/topology.ts'
 import { QUICK, QUICK_UPDATES } from '../../machine/tuning.ts'
 import { cluster, type DrawnFleet, type DrawnUpdates, type ScheduleOptions } from '../../schedule/arbitrary.ts'
 import { withFleetTimes } from '../../schedule/fleet-arbitrary.ts'
 import { startsAtOpenings } from '../../schedule/own-calendar.ts'
+import { stepsFor } from '../../schedule/own-policy.ts'
 import { EverySchedule } from './every-schedule.ts'
 
 /** Every schedule of up to so many steps on the cluster that is given, or else on small ones. */
 export function everyOne(options: ScheduleOptions, mostSteps: number): EverySchedule {
-  const { topology, tuning = QUICK, startsAt, apps, updates = 'sometimes', fleet = 'sometimes' } = options
-  const own = topology && { topology, tuning, ...(startsAt !== undefined && { startsAt }), ...(apps && { apps }) }
+  const { topology, tuning, startsAt, apps, limits, without, updates = 'sometimes', fleet = 'sometimes' } = options
+  const own = topology && {
+    ...timed(topology, tuning),
+    ...(startsAt !== undefined && { startsAt }),
+    ...(apps && { apps }),
+  }
   const settings = own ? whenWindowsOpen(own) : smallClusters(updates, fleet)
-  return new EverySchedule(settings, options.units ?? FEW_UNITS, mostSteps, options.without)
+  return new EverySchedule(settings, options.units ?? FEW_UNITS, mostSteps, without, stepsFor(limits))
+}
+
+/** A cluster that is known by its name has no times of its own. */
+function timed(topology: Topology, tuning = hasUpdates(topology) ? QUICK_UPDATES : QUICK): Setting {
+  return hasFleet(topology) && !tuning.fleet ? withFleetTimes({ topology, tuning }) : { topology, tuning }
 }
 
 /** On a day on which its windows stay shut nothing can be said of a cluster. */

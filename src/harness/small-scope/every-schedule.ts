@@ -31,8 +31,15 @@ export class EverySchedule {
   /**
    * @param mostSteps of a schedule
    * @param without kinds of step that none has
+   * @param first steps with which each begins, and that are not counted
    */
-  constructor(settings: readonly Setting[], units: Units, mostSteps: number, without: readonly Step['do'][] = []) {
+  constructor(
+    settings: readonly Setting[],
+    units: Units,
+    mostSteps: number,
+    without: readonly Step['do'][] = [],
+    first: readonly Step[] = [],
+  ) {
     const clusters = settings.map((setting) => {
       const operations = operationsOn(setting, units.in(setting.topology))
       return new SmallCluster(
@@ -40,7 +47,7 @@ export class EverySchedule {
         operations.filter((operation) => !without.includes(operation.do)),
       )
     })
-    this.#schedules = everySchedule(clusters, mostSteps, this.covered)
+    this.#schedules = everySchedule(clusters, first, mostSteps, this.covered)
   }
 
   /** Whoever takes one says how it went before the next. After the last one there is none. */
@@ -64,10 +71,11 @@ export class EverySchedule {
  */
 function* everySchedule(
   clusters: readonly SmallCluster[],
+  first: readonly Step[],
   mostSteps: number,
   covered: { steps: number; situations: number },
 ): Generator<Schedule, void, Tried> {
-  for (const cluster of clusters) cluster.begin(yield cluster.schedule([]))
+  for (const cluster of clusters) cluster.begin(yield cluster.schedule(first))
   for (let steps = 1; steps <= mostSteps; steps++) {
     for (const cluster of clusters) {
       for (const schedule of cluster.longer()) {
@@ -103,7 +111,7 @@ class SmallCluster {
   /** With no step nothing happens: the first one comes at once. */
   begin(untouched: Tried): void {
     this.saw(untouched)
-    this.#shortest = [{ steps: [], instants: [0] }]
+    this.#shortest = [{ steps: untouched.schedule.steps, instants: [0] }]
   }
 
   /** Those with one step more. */
