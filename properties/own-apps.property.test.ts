@@ -138,7 +138,7 @@ test.each([
   ],
   [`/bin/sh -c 'docker run --rm web false & wait $$!'`, /exited with 1$/],
   [`/bin/sh -c 'again() { again; }; again'`, /functions call each other without end$/],
-  ['/usr/bin/docker run --rm web:${TAG}', /invalid reference format: "web:"$/],
+  ['/usr/bin/docker run --rm web:${TAG}', /invalid reference format: "web:" \(not set: TAG\)$/],
 ])('a failure that is certain stays one, and another says that it is not: %s', (command, why) => {
   expect(verdictOf('steady-state', [start('web.service', command)])).toMatchObject({ why: expect.stringMatching(why) })
 })
