@@ -64,18 +64,20 @@ test.each([
 })
 
 test('a find whose runs are long is shrunk in fewer of them', () => {
-  const note = { source: 'world', kind: 'unit.assumed', machine: 'm0', unit: 'a.service', program: 'b' } as const
+  const note = { source: 'notes', kind: 'unit.assumed', machine: 'm0', unit: 'a.service', program: 'b' } as const
   const long: InstantWorld = {
     ...simWorld,
     runNow(trial) {
       const { events, ...recording } = simWorld.runNow(trial)
-      const notes = Array.from({ length: 100_000 }, (_, seq) => ({ ...note, id: `world/${seq}x`, seq, at: 0 }))
+      const notes = Array.from({ length: 100_000 }, (_, n) => ({ ...note, id: `notes/${n + 1}`, seq: n + 1, at: 0 }))
       return { ...recording, events: [...notes, ...events] }
     },
   }
   const runsIn = (world: InstantWorld): number => {
     const hunter = new Hunter({ world, platform: keepsItsSlot, clock: () => 0 })
-    return hunter.shrink(hunter.look(short, new Tally())!, 'locks-drain').shrink.runs
+    const hit = hunter.look(short, new Tally())
+    expect(hit?.invariant).toBe('locks-drain')
+    return hunter.shrink(hit!, 'locks-drain').shrink.runs
   }
   expect(runsIn(long)).toBe(5)
   expect(runsIn(simWorld)).toBeGreaterThan(5)
