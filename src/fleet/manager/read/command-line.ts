@@ -77,16 +77,29 @@ function argvOf(written: string, rest: readonly Word[], prefix: string, expand: 
  * of its own for as many words as the value has; `$$` for a dollar sign. The program itself is not expanded.
  * @param hasOthers there are variables whose values are not known: these stay as they are written
  */
-export function expandedArgv(
+export const expandedArgv = (command: CommandLine, environment: Environment, hasOthers = false): readonly string[] =>
+  expandedBy(command, environment, (written) => (hasOthers ? written : ''))
+
+/** The variables that a command names, and that stand for nothing since nobody has set them. */
+export function unsetIn(command: CommandLine, environment: Environment): readonly string[] {
+  const names = new Set<string>()
+  expandedBy(command, environment, (_, name) => (names.add(name), ''))
+  return [...names]
+}
+
+type Environment = Readonly<Record<string, string>>
+
+/** @param unset what a variable stands for that the environment lacks */
+function expandedBy(
   { argv, expandsVariables }: CommandLine,
-  environment: Readonly<Record<string, string>>,
-  hasOthers = false,
+  environment: Environment,
+  unset: (written: string, name: string) => string,
 ): readonly string[] {
   if (!expandsVariables || !argv.some((word) => word.includes('$'))) return argv
   const [program = '', ...rest] = argv
   const valueOf = (name: string, written: string): string => {
     if (Object.hasOwn(environment, name)) return environment[name] as string
-    return hasOthers && name !== 'MAINPID' ? written : ''
+    return name === 'MAINPID' ? '' : unset(written, name)
   }
   return [
     program,
@@ -100,17 +113,4 @@ export function expandedArgv(
       ]
     }),
   ]
-}
-
-/** The variables that a command names, and that stand for nothing since nobody has set them. */
-export function unsetIn(
-  { argv, expandsVariables }: CommandLine,
-  environment: Readonly<Record<string, string>>,
-): readonly string[] {
-  const named = (expandsVariables ? argv.slice(1) : []).flatMap((word) =>
-    Array.from(word.matchAll(/\$\$|\$\{([A-Za-z_]\w*)\}|^\$([A-Za-z_]\w*)$/g), ([, braced, alone]) => braced ?? alone),
-  )
-  return [...new Set(named)].filter(
-    (name): name is string => name !== undefined && name !== 'MAINPID' && !Object.hasOwn(environment, name),
-  )
 }

@@ -189,7 +189,7 @@ export class ServiceStart {
     if (!process.exit) return false
     const resultOf = role === 'condition' ? resultOfCondition : resultOfCommand
     const result = command.ignoresFailure ? 'success' : resultOf(process.exit, clean)
-    this.#note(result, this.#whyEnded(command, process.exit))
+    if (result !== 'success') this.#note(result, this.#whyEnded(command, process.exit))
     return result === 'success'
   }
 
