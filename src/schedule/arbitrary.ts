@@ -5,13 +5,13 @@
 import fc from 'fast-check'
 import { SAMPLE_UNITS, type Units } from '../actions/unit-pool.ts'
 import type { Setting } from '../machine/setting.ts'
-import { hasFleet, hasUpdates, type MachineSpec, type Topology } from '../machine/topology.ts'
+import { hasUpdates, type MachineSpec, type Topology } from '../machine/topology.ts'
 import { QUICK, QUICK_UPDATES, REALISTIC, REALISTIC_UPDATES, type Tuning } from '../machine/tuning.ts'
 import { hasHours } from '../machine/window.ts'
 import { barrageArbitrary } from './barrage-arbitrary.ts'
 import { policed } from './calendar-arbitrary.ts'
 import { withChannels } from './channels-arbitrary.ts'
-import { withFleet, withFleetTimes, withHabits, withoutDuty } from './fleet-arbitrary.ts'
+import { withFleet, withFleetTimesIfNeeded, withHabits, withoutDuty } from './fleet-arbitrary.ts'
 import { withTimeForFloors } from './left-behind-arbitrary.ts'
 import { withLateChanges } from './late-changes-arbitrary.ts'
 import { atAnyEdge } from './own-calendar.ts'
@@ -170,9 +170,7 @@ function withUnits(
   { topology, fleet, units = SAMPLE_UNITS }: ScheduleOptions,
   drawn: fc.Arbitrary<Setting>,
 ): fc.Arbitrary<Setting> {
-  if (topology !== undefined) {
-    return drawn.map((setting) => (hasFleet(topology) && !setting.tuning.fleet ? withFleetTimes(setting) : setting))
-  }
+  if (topology !== undefined) return drawn.map(withFleetTimesIfNeeded)
   return fleet === 'always' ? drawn.chain((setting) => withFleet(setting, units.metadata)) : drawn
 }
 

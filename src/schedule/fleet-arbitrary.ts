@@ -6,7 +6,7 @@ import type { UnitPool, Units } from '../actions/unit-pool.ts'
 import { type DrawnUnit, drawnNames } from '../actions/units-arbitrary.ts'
 import { startUnitAction, submitUnitAction } from '../actions/units.ts'
 import type { Setting } from '../machine/setting.ts'
-import { fleetOf, type MachineSpec, type Topology } from '../machine/topology.ts'
+import { fleetOf, hasFleet, type MachineSpec, type Topology } from '../machine/topology.ts'
 import { QUICK, QUICK_FLEET, REALISTIC_FLEET, type Tuning } from '../machine/tuning.ts'
 import { below, scattered } from './chance.ts'
 import type { Schedule, Step } from './schedule.ts'
@@ -51,6 +51,10 @@ const turnOf = (index: number, wanted: Units['metadata']): Record<string, string
 export function withFleetTimes(setting: Setting): Setting {
   return { ...setting, tuning: fleetTimes(setting.tuning) }
 }
+
+/** Of somebody's own cluster, which may run no units, or bring those times itself. */
+export const withFleetTimesIfNeeded = (setting: Setting): Setting =>
+  hasFleet(setting.topology) && !setting.tuning.fleet ? withFleetTimes(setting) : setting
 
 export const fleetTimes = (tuning: Tuning): Tuning =>
   tuning.bootMs === QUICK.bootMs

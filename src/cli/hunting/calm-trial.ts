@@ -12,7 +12,7 @@ import { reference } from '../../machine/reference.ts'
 import type { Topology } from '../../machine/topology.ts'
 import { REALISTIC } from '../../machine/tuning.ts'
 import { cluster } from '../../schedule/arbitrary.ts'
-import { fleetTimes, inZones } from '../../schedule/fleet-arbitrary.ts'
+import { inZones, withFleetTimesIfNeeded } from '../../schedule/fleet-arbitrary.ts'
 import type { Schedule } from '../../schedule/schedule.ts'
 import { withUnits } from '../../schedule/with-units.ts'
 import { simWorld } from '../../worlds/sim/sim-world.ts'
@@ -46,7 +46,7 @@ function calmSchedule(own: Given): Schedule | undefined {
   const { unitFiles, needNotRun = [], tuning = REALISTIC, startsAt, apps } = own
   if (unitFiles === undefined) return undefined
   const topology = own.topology ?? clusterFor(unitFiles)
-  const setting = { topology, tuning: tuning.fleet ? tuning : fleetTimes(tuning), startsAt, apps }
+  const setting = withFleetTimesIfNeeded({ topology, tuning, startsAt, apps })
   const expect = needNotRun.length > 0 && { expect: { violated: [], notRunning: needNotRun } }
   const name = own.name === undefined ? 'without-faults' : `${own.name.slice(0, 100)}-without-faults`
   const calm = { seatrial: 'schedule', version: 1, name, seed: 1, steps: [] } as const

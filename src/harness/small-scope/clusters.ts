@@ -2,10 +2,10 @@
 
 import { ownUnits } from '../../actions/unit-pool.ts'
 import type { Setting } from '../../machine/setting.ts'
-import { hasFleet, hasUpdates, type MachineSpec, type Topology } from '../../machine/topology.ts'
+import { hasUpdates, type MachineSpec, type Topology } from '../../machine/topology.ts'
 import { QUICK, QUICK_UPDATES } from '../../machine/tuning.ts'
 import { cluster, type DrawnFleet, type DrawnUpdates, type ScheduleOptions } from '../../schedule/arbitrary.ts'
-import { withFleetTimes } from '../../schedule/fleet-arbitrary.ts'
+import { withFleetTimes, withFleetTimesIfNeeded } from '../../schedule/fleet-arbitrary.ts'
 import { startsAtOpenings } from '../../schedule/own-calendar.ts'
 import { stepsFor } from '../../schedule/own-policy.ts'
 import { EverySchedule } from './every-schedule.ts'
@@ -24,7 +24,7 @@ export function everyOne(options: ScheduleOptions, mostSteps: number): EverySche
 
 /** A cluster that is known by its name has no times of its own. */
 function timed(topology: Topology, tuning = hasUpdates(topology) ? QUICK_UPDATES : QUICK): Setting {
-  return hasFleet(topology) && !tuning.fleet ? withFleetTimes({ topology, tuning }) : { topology, tuning }
+  return withFleetTimesIfNeeded({ topology, tuning })
 }
 
 /** On a day on which its windows stay shut nothing can be said of a cluster. */
