@@ -105,7 +105,7 @@ test('PROMISES has an entry for each promise, and no others', () => {
   expect(entries.toSorted()).toEqual(invariants.map(({ id }) => id).toSorted())
 })
 
-/** How a page or a schema is laid out is prettier's part. */
+/** How a page or a schema is laid out is the formatter's part. */
 const laidOut = (made: string): string => made.replaceAll(/\s+/g, '').replaceAll(/-{2,}/g, '-')
 
 test.each(Object.entries(madeFromSchemas()))(

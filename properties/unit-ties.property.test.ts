@@ -36,16 +36,16 @@ const played = (steps: readonly Step[], platform = reference) =>
   )
 
 test.each<[string, readonly Order[], readonly string[]]>([
-  ['requires one that is loaded', [['load-unit', DB, file('')], ['start-unit', APP, file(`Requires=${DB}`, TOGETHER)]], [APP, DB]], // prettier-ignore
-  ['requires one that is loaded, and waits for it', [['load-unit', DB, file('')], ['start-unit', APP, file(`Requires=${DB}\nAfter=${DB}`, TOGETHER)]], [APP, DB]], // prettier-ignore
-  ['is bound to one that is loaded', [['load-unit', DB, file('')], ['start-unit', APP, file(`BindsTo=${DB}`, TOGETHER)]], [APP, DB]], // prettier-ignore
-  ['needs one to be up that is loaded', [['load-unit', DB, file('')], ['start-unit', APP, file(`Requisite=${DB}\nAfter=${DB}`, TOGETHER)]], []], // prettier-ignore
-  ['requires one on another machine', [['start-unit', DB, file('')], ['start-unit', APP, file(`Requires=${DB}`, `Conflicts=${DB}`)]], [DB]], // prettier-ignore
+  ['requires one that is loaded', [['load-unit', DB, file('')], ['start-unit', APP, file(`Requires=${DB}`, TOGETHER)]], [APP, DB]], // oxfmt-ignore
+  ['requires one that is loaded, and waits for it', [['load-unit', DB, file('')], ['start-unit', APP, file(`Requires=${DB}\nAfter=${DB}`, TOGETHER)]], [APP, DB]], // oxfmt-ignore
+  ['is bound to one that is loaded', [['load-unit', DB, file('')], ['start-unit', APP, file(`BindsTo=${DB}`, TOGETHER)]], [APP, DB]], // oxfmt-ignore
+  ['needs one to be up that is loaded', [['load-unit', DB, file('')], ['start-unit', APP, file(`Requisite=${DB}\nAfter=${DB}`, TOGETHER)]], []], // oxfmt-ignore
+  ['requires one on another machine', [['start-unit', DB, file('')], ['start-unit', APP, file(`Requires=${DB}`, `Conflicts=${DB}`)]], [DB]], // oxfmt-ignore
   ['requires one that nobody knows', [['start-unit', APP, file(`Requires=${DB}`)]], []],
   ['wants one that nobody knows', [['start-unit', APP, file(`Wants=${DB}`)]], [APP]],
-  ['is bound to one that fails', [['start-unit', DB, file('', '', '/usr/bin/app --exit 1')], ['start-unit', APP, file(`BindsTo=${DB}\nAfter=${DB}`, TOGETHER)]], []], // prettier-ignore
-  ['requires one that is stopped', [['start-unit', DB, file('')], ['start-unit', APP, file(`Requires=${DB}`, TOGETHER)], ['stop-unit', DB]], []], // prettier-ignore
-  ['is stopped, and had one started', [['load-unit', DB, file('')], ['start-unit', APP, file(`Requires=${DB}`, TOGETHER)], ['stop-unit', APP]], []], // prettier-ignore
+  ['is bound to one that fails', [['start-unit', DB, file('', '', '/usr/bin/app --exit 1')], ['start-unit', APP, file(`BindsTo=${DB}\nAfter=${DB}`, TOGETHER)]], []], // oxfmt-ignore
+  ['requires one that is stopped', [['start-unit', DB, file('')], ['start-unit', APP, file(`Requires=${DB}`, TOGETHER)], ['stop-unit', DB]], []], // oxfmt-ignore
+  ['is stopped, and had one started', [['load-unit', DB, file('')], ['start-unit', APP, file(`Requires=${DB}`, TOGETHER)], ['stop-unit', APP]], []], // oxfmt-ignore
 ])('a unit that %s', (_, orders, running) => {
   const { schedule, recording, judgement } = played(ordered(orders))
   expect(violatedBy(judgement)).toEqual([])
@@ -54,7 +54,7 @@ test.each<[string, readonly Order[], readonly string[]]>([
 
 test.each([
   ['is not there', [['start-unit', APP, file(`Requires=${DB}`)]]],
-  ['fails', [['start-unit', DB, file('', '', '/usr/bin/app --exit 1')], ['start-unit', APP, file(`Requires=${DB}\nAfter=${DB}`, TOGETHER)]]], // prettier-ignore
+  ['fails', [['start-unit', DB, file('', '', '/usr/bin/app --exit 1')], ['start-unit', APP, file(`Requires=${DB}\nAfter=${DB}`, TOGETHER)]]], // oxfmt-ignore
 ] satisfies [string, Order[]][])(
   'machines reboot one after the other though a unit requires one that %s',
   (_, orders) => {

@@ -27,7 +27,7 @@ function tool(file: string, ...args: readonly string[]): () => Promise<ChildEnd>
 const CRUISED = ['src', 'platforms', 'properties', 'released', 'chaos', 'bench', 'scripts', 'bin', 'jest.config.ts']
 
 const checks: readonly Check[] = [
-  { name: 'format', about: 'prettier', run: tool('prettier/bin/prettier.cjs', '--check', '.') },
+  { name: 'format', about: 'oxfmt', run: tool('oxfmt/bin/oxfmt', '--check') },
   { name: 'lint', about: 'oxlint', run: tool('oxlint/bin/oxlint') },
   { name: 'types', about: 'tsc', run: tool('@typescript/native/bin/tsc', ...(inColour ? ['--pretty'] : [])) },
   { name: 'unused', about: 'knip', run: tool('knip/bin/knip.js') },

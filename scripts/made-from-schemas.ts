@@ -1,4 +1,4 @@
-// The files that are made from the schemas, by their paths. How they are laid out is prettier's part.
+// The files that are made from the schemas, by their paths. How they are laid out is the formatter's part.
 
 import { clusterJsonSchema, scheduleJsonSchema } from './json-schemas.ts'
 import { fieldsPage } from './fields.ts'

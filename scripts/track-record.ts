@@ -15,6 +15,6 @@ setFlagsFromString('--no-allocation-site-pretenuring') // as `seatrial hunt` doe
 
 const share = /^(\d+)\/(\d+)$/.exec(process.argv.at(-1) ?? '')
 if (share) printShare(Number(share[1]), Number(share[2]))
-else if (process.argv.includes('--minima')) await writeSection(measuredMinima(seededBugs))
-else if (process.argv.includes('--mutants')) await writeSection(drawnMutants())
-else await writeSection(await measuredFinds())
+else if (process.argv.includes('--minima')) writeSection(measuredMinima(seededBugs))
+else if (process.argv.includes('--mutants')) writeSection(drawnMutants())
+else writeSection(await measuredFinds())

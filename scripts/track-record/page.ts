@@ -1,17 +1,16 @@
 // docs/TRACK-RECORD.md, section by section: each command measures one, and leaves the others as they are.
 
-import { readFileSync, writeFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { format, resolveConfig } from 'prettier'
+import { writeFormatted } from '../write-formatted.ts'
 
-const file = join(import.meta.dirname, '..', '..', 'docs', 'TRACK-RECORD.md')
+const PAGE = 'docs/TRACK-RECORD.md'
 
 /** Puts it in the place of the one with the same heading, or at the end. */
-export async function writeSection(section: string): Promise<void> {
+export function writeSection(section: string): void {
   const headingOf = (text: string): string | undefined => /^#+ .*/.exec(text)?.[0]
-  const sections = readFileSync(file, 'utf8').split(/^(?=## )/m)
+  const sections = readFileSync(join(import.meta.dirname, '../..', PAGE), 'utf8').split(/^(?=## )/m)
   const at = sections.findIndex((each) => headingOf(each) === headingOf(section))
   sections.splice(at === -1 ? sections.length : at, 1, `${section.trim()}\n\n`)
-  const options = { ...(await resolveConfig(file)), filepath: file }
-  writeFileSync(file, await format(sections.join(''), options))
+  writeFormatted(PAGE, sections.join(''))
 }

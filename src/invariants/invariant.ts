@@ -16,7 +16,8 @@ export interface Invariant {
 
 /** A verdict, as a judge gives it today: none holds without saying on how many cases. */
 export type Counted =
-  Exclude<Verdict, { readonly kind: 'holds' }> | Required<Extract<Verdict, { readonly kind: 'holds' }>>
+  | Exclude<Verdict, { readonly kind: 'holds' }>
+  | Required<Extract<Verdict, { readonly kind: 'holds' }>>
 
 /** It holds on so many cases; on none, it had nothing to judge. */
 export const held = (judged: number): Counted => ({ kind: 'holds', judged })

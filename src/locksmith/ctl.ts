@@ -13,7 +13,8 @@ import { acquired, type Change, resized, type Semaphore } from './semaphore.ts'
 
 /** How a command came out. `failed` says why in locksmith's words. */
 export type CtlAnswer =
-  { readonly kind: 'done'; readonly lines: readonly string[] } | { readonly kind: 'failed'; readonly error: string }
+  | { readonly kind: 'done'; readonly lines: readonly string[] }
+  | { readonly kind: 'failed'; readonly error: string }
 
 const done = (lines: readonly string[] = []): CtlAnswer => ({ kind: 'done', lines })
 const failed = (error: string): CtlAnswer => ({ kind: 'failed', error })

@@ -29,7 +29,8 @@ import type { Quiet } from './news.ts'
 import { type Shard, Shared } from './shared.ts'
 
 type Here =
-  keyof OwnPromises | ('world' | 'platform' | 'clock' | 'units' | 'stop' | 'onTrial' | 'onTried' | 'onEventful')
+  | keyof OwnPromises
+  | ('world' | 'platform' | 'clock' | 'units' | 'stop' | 'onTrial' | 'onTried' | 'onEventful')
 
 /** What to hunt. It crosses over to the threads, so it is data alone. */
 export interface HuntJob extends Omit<HuntOptions, Here> {

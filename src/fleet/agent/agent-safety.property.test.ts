@@ -17,7 +17,7 @@ const step = fc.oneof(
   fc.record({ kind: fc.constant('destroy' as const) }),
   fc.record({ kind: fc.constant('create' as const), text: fc.constantFrom('a', 'b'), to: machine }),
   fc.record({ kind: fc.constant('aim' as const), state: fc.constantFrom('inactive', 'loaded', 'launched') }),
-  fc.record({ kind: fc.constantFrom('isolate', 'mend', 'crash', 'stopped', 'slow', 'lease') }).chain(({ kind }) => machine.map((on) => ({ kind, on }))), // prettier-ignore
+  fc.record({ kind: fc.constantFrom('isolate', 'mend', 'crash', 'stopped', 'slow', 'lease') }).chain(({ kind }) => machine.map((on) => ({ kind, on }))), // oxfmt-ignore
 )
 const schedule = fc.array(fc.tuple(step, fc.integer({ min: 0, max: 60 })), { maxLength: 15 })
 type Schedule = typeof schedule extends fc.Arbitrary<infer T> ? T : never

@@ -54,7 +54,7 @@ function trial() {
   }
   const manager = new FakeManager()
   const publish = new Mailbox<'changed'>()
-  const session = { lease: '7' as string | undefined, validUntil: 1e9, subscribe: () => publish, run: never, leave: never } // prettier-ignore
+  const session = { lease: '7' as string | undefined, validUntil: 1e9, subscribe: () => publish, run: never, leave: never } // oxfmt-ignore
   const cache = { snapshot: undefined, subscribe: () => new Mailbox<'changed'>(), fresh: never, run: never }
   const asked = new Map<string, 'start' | 'stop'>()
   const parts = { config: configOf('m0'), cache, session, manager }

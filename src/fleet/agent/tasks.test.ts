@@ -38,15 +38,15 @@ describe('TestCalculateTasksForJob', () => {
   const rows: [string, DesiredUnit | undefined, Current | undefined, [string, string][]][] = [
     ['nothing, nowhere', undefined, undefined, []],
     ['to be loaded, not here', loaded, undefined, [['load', WHY.notLoaded]]],
-    ['to be launched, not here', launched, undefined, [['load', WHY.notLoaded], ['start', WHY.toBeLaunched]]], // prettier-ignore
+    ['to be launched, not here', launched, undefined, [['load', WHY.notLoaded], ['start', WHY.toBeLaunched]]], // oxfmt-ignore
     ['not to be here, loaded', undefined, current('loaded'), [['unload', WHY.notScheduledHere]]],
     ['not to be here, launched', undefined, current('launched'), [['unload', WHY.notScheduledHere]]],
     ['loaded as it is to be', loaded, current('loaded'), []],
     ['launched as it is to be', launched, current('launched'), []],
     ['to be launched, loaded', launched, current('loaded'), [['start', WHY.toBeLaunched]]],
     ['to be loaded, launched', loaded, current('launched'), [['stop', WHY.toBeLoaded]]],
-    ['to be loaded, another file', loaded, current('loaded', NAME, 'b'), [['unload', WHY.otherHash], ['load', WHY.otherHash]]], // prettier-ignore
-    ['to be launched, another file', launched, current('launched', NAME, 'b'), [['unload', WHY.otherHash], ['load', WHY.otherHash], ['start', WHY.toBeLaunched]]], // prettier-ignore
+    ['to be loaded, another file', loaded, current('loaded', NAME, 'b'), [['unload', WHY.otherHash], ['load', WHY.otherHash]]], // oxfmt-ignore
+    ['to be launched, another file', launched, current('launched', NAME, 'b'), [['unload', WHY.otherHash], ['load', WHY.otherHash], ['start', WHY.toBeLaunched]]], // oxfmt-ignore
     ['launched without the right to', launched, noClaim, [['stop', WHY.noClaim]]],
     ['launched, and nobody knows with what right', launched, unsure, []],
   ]

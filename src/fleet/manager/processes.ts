@@ -33,7 +33,8 @@ export interface Command {
 export type ProcessId = string
 
 export type Exit = (
-  { readonly kind: 'exited'; readonly code: number } | { readonly kind: 'killed'; readonly signal: string }
+  | { readonly kind: 'exited'; readonly code: number }
+  | { readonly kind: 'killed'; readonly signal: string }
 ) & {
   /** The last thing that the program said of what went wrong, where that is known. */
   readonly says?: string | undefined

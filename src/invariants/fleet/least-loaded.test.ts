@@ -21,7 +21,7 @@ describe('least-loaded', () => {
     ['fewer are', oneHasMore().run(DB, 'm1')],
     ['it has to be', oneHasMore(service('MachineID=m0')).run(DB, 'm0')],
     ['no more are, as the other is not to run', oneHasMore().set('a.service', 'inactive').wait(APART_MS).run(DB, 'm0')],
-    ['more are, which the engine cannot have known', new FleetStory().create('a.service').run('a.service', 'm0').create(DB).run(DB, 'm0')], // prettier-ignore
+    ['more are, which the engine cannot have known', new FleetStory().create('a.service').run('a.service', 'm0').create(DB).run(DB, 'm0')], // oxfmt-ignore
     ['more are, as others are gone', oneHasMore().lose('m1').lose('m2').wait(APART_MS).run(DB, 'm0')],
   ])('holds where a unit goes where %s', (_, story) =>
     expect(about(story.judged(), 'least-loaded')).toEqual({ kind: 'holds', judged: 2 }),

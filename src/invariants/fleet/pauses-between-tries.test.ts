@@ -14,7 +14,7 @@ function begunAnew(story: FleetStory): FleetStory {
 const PAUSE_MS = once().setting.tuning.fleet!.agentIntervalMs
 
 test('pauses-between-tries is violated by an agent that tries again at once', () =>
-  breaks(failed(once().wait(20)), 'pauses-between-tries', /^m0 could not stop db\.service at 00:00\.0, and tried again \d\d ms later\.$/)) // prettier-ignore
+  breaks(failed(once().wait(20)), 'pauses-between-tries', /^m0 could not stop db\.service at 00:00\.0, and tried again \d\d ms later\.$/)) // oxfmt-ignore
 
 test.each<[string, FleetStory]>([
   ['has waited', failed(once().wait(PAUSE_MS))],

@@ -91,8 +91,7 @@ export class UnitProcesses {
     const { unit, machine: id, load, active } = state
     if (load === 'not-found') this.#tried.get(unit)?.get(id)?.delete(toldBy(state))
     else if (active === 'failed') this.#hasTried(unit, toldBy(state), true, id)
-    else if (isStarting(state))
-      this.#fenced.get(id)?.delete(unit) // it is started again, come what may
+    else if (isStarting(state)) this.#fenced.get(id)?.delete(unit) // it is started again, come what may
     else if (active === 'deactivating' && this.#recalled.has(unit) && this.runs(id, unit)) {
       this.#stopped.set(unit, (this.#stopped.get(unit) ?? new Set()).add(id))
     }

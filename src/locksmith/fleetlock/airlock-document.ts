@@ -20,7 +20,8 @@ export const SHUT = JSON.stringify({ total_slots: 0, holders: 'seatrial fleetloc
 
 /** What airlock says of a group. */
 export type AirlockLock =
-  { readonly kind: 'shut' } | { readonly kind: 'open'; readonly slots: number; readonly holders: readonly string[] }
+  | { readonly kind: 'shut' }
+  | { readonly kind: 'open'; readonly slots: number; readonly holders: readonly string[] }
 
 /** @throws SemaphoreCorrupt */
 export function decodeAirlock(document: string): AirlockLock {

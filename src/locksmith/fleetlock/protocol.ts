@@ -66,7 +66,8 @@ export const refusal = (kind: FleetLockErrorKind, value: string): FleetLockReply
 export const encodeError = ({ kind, value }: FleetLockError): string => JSON.stringify({ kind, value })
 
 export type Parsed =
-  { readonly kind: 'asked'; readonly asked: Asked } | { readonly kind: 'refused'; readonly reply: FleetLockReply }
+  | { readonly kind: 'asked'; readonly asked: Asked }
+  | { readonly kind: 'refused'; readonly reply: FleetLockReply }
 
 /** Reads a request. Refused are wrong paths, methods, headers and bodies, in this order, each with its reply. */
 export function parseRequest({ method, path, header, body }: FleetLockRequest): Parsed {

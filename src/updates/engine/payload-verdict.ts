@@ -21,7 +21,8 @@ export interface MeasuredPayload {
 export type PayloadErrorCode = 10 | 11 | 17 | 18
 
 export type PayloadVerdict =
-  { readonly kind: 'ok' } | { readonly kind: 'refused'; readonly code: PayloadErrorCode; readonly says: string }
+  | { readonly kind: 'ok' }
+  | { readonly kind: 'refused'; readonly code: PayloadErrorCode; readonly says: string }
 
 /** The first check that fails decides: a short transfer is told as such, not as a wrong hash. */
 export function payloadVerdict(declared: DeclaredPayload, measured: MeasuredPayload): PayloadVerdict {

@@ -7,7 +7,9 @@ import type { Action, Manifest, Package, Response, ResponseApp, UpdateCheck } fr
 import { packageUrl } from './urls.ts'
 
 export type Accepted =
-  ({ readonly kind: 'update' } & Offer) | { readonly kind: 'noupdate'; readonly pollInterval?: number } | Refused
+  | ({ readonly kind: 'update' } & Offer)
+  | { readonly kind: 'noupdate'; readonly pollInterval?: number }
+  | Refused
 
 /** What to download, and what to verify it against. */
 export interface Offer {

@@ -36,7 +36,9 @@ export interface Catalogue {
 
 /** How an operation came out. `already`: it was so before. `refused`: nothing changed, with a sentence and an HTTP status. */
 export type CatalogueChange =
-  { readonly kind: 'changed'; readonly catalogue: Catalogue } | { readonly kind: 'already' } | Refusal
+  | { readonly kind: 'changed'; readonly catalogue: Catalogue }
+  | { readonly kind: 'already' }
+  | Refusal
 
 export interface Refusal {
   readonly kind: 'refused'

@@ -11,7 +11,10 @@ import { compareVersions, isNewer } from '../version.ts'
 
 /** Why a machine is denied, in the words that its Omaha answer carries (nebraska, backend/pkg/omaha/omaha.go). */
 export type Denial =
-  PolicyDenial | 'error-unknownApplicationOrGroup' | 'error-noPackageFound' | 'error-updateInProgressOnInstance'
+  | PolicyDenial
+  | 'error-unknownApplicationOrGroup'
+  | 'error-noPackageFound'
+  | 'error-updateInProgressOnInstance'
 
 /** Every decision carries the instance as it is from now on; it is the one that was asked about where nothing changed. */
 export type Decision = { readonly instance: Instance } & (

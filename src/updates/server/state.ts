@@ -46,7 +46,8 @@ export const isCurrent = (track: string, state: TrackState): readonly Compare[] 
 ]
 
 type Loaded =
-  { readonly kind: 'loaded'; readonly state: TrackState } | { readonly kind: 'corrupt'; readonly why: string }
+  | { readonly kind: 'loaded'; readonly state: TrackState }
+  | { readonly kind: 'corrupt'; readonly why: string }
 
 /** The state from what `readsOf` was answered. `corrupt`: a document cannot be read, and nothing may be decided by it. */
 export function loaded(keys: Keys, track: string, { answers }: TxnAnswer, at: number): Loaded {

@@ -29,8 +29,7 @@ describe('the disk port of a machine', () => {
     let requests = 0
     await using bench_ = await bench((_, response) => {
       requests++
-      if (requests === 1)
-        response.write(BYTES.subarray(0, 10)) // and then nothing, for a minute
+      if (requests === 1) response.write(BYTES.subarray(0, 10)) // and then nothing, for a minute
       else response.end(BYTES)
     })
     const { begin, url } = bench_

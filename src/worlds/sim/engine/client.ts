@@ -57,8 +57,7 @@ export class DockerClient implements Running {
     const [name, ...own] = commandOf(this.order.argv)
     const command = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined
     try {
-      if (name === '')
-        this.end(0) // prints its usage
+      if (name === '') this.end(0) // prints its usage
       else if (command) command(this, own, name)
       else this.end(1, `docker: '${name}' is not a docker command.`)
     } catch (error) {
