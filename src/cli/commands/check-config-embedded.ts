@@ -1,4 +1,5 @@
-// Files inside of files: what Butane, Ignition and cloud-config put on a machine. JSON is YAML, so one reader serves them all.
+// Files inside of files: what Butane, Ignition, cloud-config and Container Linux Configs put on a machine. JSON is YAML, so one reader
+// serves them all.
 
 import { gunzipSync } from 'node:zlib'
 import { isScalar } from 'yaml'
@@ -6,6 +7,7 @@ import { z } from 'zod'
 import type { ConfFile } from '../../updates/engine/update-conf-text.ts'
 import { UsageError } from '../exit.ts'
 import { documentOf } from '../yaml.ts'
+import { filesOfFields } from './check-config-fields.ts'
 
 const DROP_INS = '/etc/systemd/system/locksmithd.service.d/'
 const WANTED =
@@ -43,11 +45,25 @@ const CONFIG = z.object({
   coreos: UNITS,
 })
 
-/** Whether it is Butane, Ignition or cloud-config. */
+/** Whether it is one of these. */
 export const holdsFiles = (text: string): boolean =>
   /^\s*\{/.test(text)
     ? /"ignition"\s*:/.test(text)
-    : /^\uFEFF?(?:variant:|#cloud-config|ignition:|storage:|write[_-]files:)/m.test(text)
+    : /^\uFEFF?(?:variant:|#cloud-config|ignition:|storage:|systemd:|update:|locksmith:|write[_-]files:)/m.test(text)
+
+/**
+ * The file, or the files that it holds.
+ * @throws UsageError where it is of a kind that holds files, and has none that matters
+ */
+export function filesIn(file: ConfFile): readonly ConfFile[] {
+  try {
+    const inner = embeddedIn(file.text)
+    if (inner?.length === 0) throw new UsageError('holds no update.conf, fleet.conf or TOML of zincati')
+    return inner ?? [file]
+  } catch (cause) {
+    throw cause instanceof UsageError ? new UsageError(`${file.name}: ${cause.message}`, { cause }) : cause
+  }
+}
 
 /**
  * Undefined: it is no such file. Line numbers are those of the outer file where it has the text as it is.
@@ -92,7 +108,7 @@ export function embeddedIn(text: string): readonly ConfFile[] | undefined {
       }),
     ),
   )
-  return [...stored, ...written, ...dropIns]
+  return [...stored, ...written, ...dropIns, ...filesOfFields(text, document, lines)]
 }
 
 /** Of Butane and Ignition, and of cloud-config. */

@@ -96,5 +96,23 @@ systemd:
   test('a file whose text is elsewhere is not passed over', () =>
     expect(() => embeddedIn(butane('contents: { local: ours.conf }'))).toThrow(`${conf} comes from ours.conf`))
 
+  test('fields stand as variables, each in its line', () =>
+    expect(
+      embeddedIn(
+        '#cloud-config\ncoreos:\n  locksmith:\n    window-start: Thu 04:00\n  update:\n    reboot-strategy: off\n',
+      ),
+    ).toMatchObject([
+      { name: conf, text: '\n\n\n\n\nREBOOT_STRATEGY=off\n' },
+      { text: '[Service]\n\n\nEnvironment="LOCKSMITHD_REBOOT_WINDOW_START=Thu 04:00"\n' },
+    ]))
+
+  test.each([
+    ['#cloud-config\ncoreos:\n  locksmith:\n    reboot-strategy: off', /^line 4: .* it belongs under coreos\.update$/],
+    ['locksmith:\n  reboot-strategy: off', /^line 2: locksmith has no field "reboot-strategy".*"reboot_strategy"/],
+    ['locksmith:\n  etcd_endpoints: [a, b]', /^line 2: locksmith\.etcd_endpoints is expected to be a text$/],
+  ])('a field that a machine would go without is refused: %j', (text, says) =>
+    expect(() => embeddedIn(text)).toThrow(says),
+  )
+
   test('an update.conf is none of these', () => expect(embeddedIn('GROUP=beta\n')).toBeUndefined())
 })

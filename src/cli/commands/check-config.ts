@@ -10,7 +10,7 @@ import { escapedInJson } from '../../reporting/printable.ts'
 import { EXIT, type ExitCode, UsageError } from '../exit.ts'
 import { readWithBytes } from '../read-text.ts'
 import { print } from '../terminal.ts'
-import { embeddedIn } from './check-config-embedded.ts'
+import { filesIn } from './check-config-embedded.ts'
 import { configText } from './check-config-text.ts'
 
 export interface CheckConfigOptions {
@@ -28,7 +28,8 @@ export const checkConfigOptions = (command: Command): Command =>
     .addHelpText('after', HELP)
 
 const HELP = `
-Files: update.conf, drop-ins of locksmithd.service, fleet.conf, TOML of zincati, and Butane or Ignition files that hold them.
+Files: update.conf, drop-ins of locksmithd.service, fleet.conf, TOML of zincati, and what holds them:
+Butane, Ignition, cloud-config, Container Linux Config.
 Exit codes: 0 all is as written, 1 something is not, 2 usage.
 
   seatrial check-config /usr/share/flatcar/update.conf /etc/flatcar/update.conf
@@ -54,24 +55,13 @@ const asJson = (checks: readonly Checked[], good: boolean): object => ({
   checks,
 })
 
-/** The file, or the files that it holds. */
 function filesOf(path: string, as: ConfKind | undefined): readonly KnownFile[] {
-  const text = textAsRead(path)
-  const inner = as === undefined ? innerFilesOf(path, text) : undefined
-  if (inner?.length === 0) throw new UsageError(`${path}: holds no update.conf, fleet.conf or TOML of zincati`)
-  return (inner ?? [{ name: path, text }]).map((file) => {
+  const given = { name: path, text: textAsRead(path) }
+  return (as === undefined ? filesIn(given) : [given]).map((file) => {
     const kind = as ?? confKind(file)
     if (kind === undefined) throw new UsageError(`${path}: not clear what it is, say --as ${CONF_KINDS.join(', or ')}`)
     return { ...file, kind }
   })
-}
-
-function innerFilesOf(path: string, text: string): ReturnType<typeof embeddedIn> {
-  try {
-    return embeddedIn(text)
-  } catch (cause) {
-    throw cause instanceof UsageError ? new UsageError(`${path}: ${cause.message}`, { cause }) : cause
-  }
 }
 
 /** With its byte-order mark, which the daemons read as well. */

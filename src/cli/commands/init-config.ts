@@ -3,6 +3,7 @@
 import { scannedStart } from '../../locksmith/window.ts'
 import { checkConfig, type KnownFile } from '../../machine/conf/check.ts'
 import { isFault } from '../../machine/conf/checked.ts'
+import { dropIn } from '../../machine/conf/drop-in.ts'
 import { confKind } from '../../machine/conf/kind.ts'
 import type { Remark } from '../../machine/conf/remark.ts'
 import { readUpdateConf } from '../../machine/conf/update-conf.ts'
@@ -15,7 +16,7 @@ import { isServer } from '../../updates/engine/update-conf.ts'
 import { UsageError } from '../exit.ts'
 import { readText } from '../read-text.ts'
 import { paint, warn } from '../terminal.ts'
-import { holdsFiles } from './check-config-embedded.ts'
+import { filesIn } from './check-config-embedded.ts'
 
 /**
  * @param paths the least important first
@@ -23,23 +24,26 @@ import { holdsFiles } from './check-config-embedded.ts'
  * @throws UsageError where the machine would not go by them: its cluster would look sound, and is not
  */
 export function configuredBy(paths: readonly string[], hasWindow: boolean): Partial<ClusterText> {
-  const files = paths.map(fileAt)
+  const files = paths.flatMap(filesAt)
   const remarks = checkConfig(files).flatMap((checked) => checked.remarks.filter(isFault))
   refuse(remarks.filter(({ nature, says }) => nature === 'refused' && !(hasWindow && says.includes('REBOOT_WINDOW_'))))
   for (const remark of remarks) if (!remark.nature) warn(`${paint.yellow('mind')} ${printableLine(wordsOf(remark))}`)
-  const { 'update.conf': confs, zincati } = Object.groupBy(files, ({ kind }) => kind)
-  return { ...(confs && byUpdateConf(confs)), ...(zincati && byZincati(zincati)) }
+  const { 'update.conf': confs, 'locksmithd.service': units, zincati } = Object.groupBy(files, ({ kind }) => kind)
+  return { ...((confs ?? units) && byUpdateConf(confs, units)), ...(zincati && byZincati(zincati)) }
 }
 
-function fileAt(path: string): KnownFile {
-  const file = { name: path, text: readText(path) }
-  const kind = holdsFiles(file.text) ? undefined : confKind(file)
-  if (kind === 'update.conf' || kind === 'zincati') return { ...file, kind }
-  throw new UsageError(`${path}: expected an update.conf or a TOML file of zincati`)
+function filesAt(path: string): readonly KnownFile[] {
+  const files = filesIn({ name: path, text: readText(path) }).flatMap((file) => {
+    const kind = confKind(file)
+    return kind === undefined || kind === 'fleet.conf' ? [] : [{ ...file, kind }]
+  })
+  if (files.length > 0) return files
+  throw new UsageError(`${path}: expected an update.conf or a TOML file of zincati, or a file that holds one`)
 }
 
-function byUpdateConf(files: readonly KnownFile[]): Partial<ClusterText> {
-  const { conf, problems } = readUpdateConf(files)
+function byUpdateConf(files: readonly KnownFile[] = [], dropIns: readonly KnownFile[] = []): Partial<ClusterText> {
+  const inherited = dropIns.flatMap((file) => dropIn(file).lines)
+  const { conf, problems } = readUpdateConf(files.toReversed(), inherited)
   refuse(problems)
   const { group, server, strategy, windowStart, windowLength, windowTimeZone } = conf
   return {

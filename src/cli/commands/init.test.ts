@@ -64,6 +64,42 @@ test('several files are laid over each other, as the daemons do', async () => {
   expect(machine?.channel).toBeUndefined()
 })
 
+test('of two files that set the same the later one counts', async () => {
+  const texts = ['GROUP=stable\nREBOOT_STRATEGY=etcd-lock\n', 'GROUP=beta\nREBOOT_STRATEGY=reboot\n']
+  expect(await machineOf('update.conf', texts)).toMatchObject({ channel: 'beta', strategy: 'reboot' })
+})
+
+test.each([
+  [
+    'Butane',
+    `variant: flatcar
+storage:
+  files:
+    - path: /etc/flatcar/update.conf
+      contents: { inline: "GROUP=beta\\nREBOOT_STRATEGY=etcd-lock" }
+systemd:
+  units:
+    - name: locksmithd.service
+      dropins:
+        - name: window.conf
+          contents: "[Service]\\nEnvironment=REBOOT_WINDOW_START=04:00 REBOOT_WINDOW_LENGTH=1h"`,
+  ],
+  [
+    'cloud-config',
+    '#cloud-config\ncoreos: { update: { group: beta, reboot-strategy: etcd-lock }, locksmith: { window-start: 04:00, window_length: 1h } }',
+  ],
+  [
+    'a Container Linux Config',
+    'update:\n  group: beta\nlocksmith:\n  reboot_strategy: etcd-lock\n  window_start: "04:00"\n  window_length: 1h\n  group:',
+  ],
+])('%s is no compose file, and tells of a machine', async (_, text) =>
+  expect(await machineOf('node.yaml', [text])).toMatchObject({
+    channel: 'beta',
+    strategy: 'etcd-lock',
+    window: { start: '04:00', length: '1h' },
+  }),
+)
+
 test.each(['REBOOT_WINDOW_START=04:00\n', 'REBOOT_WINDOW_START=Mon-Fri 04:00\nREBOOT_WINDOW_LENGTH=1h\n'])(
   'a machine that would never reboot makes no sound cluster: %j',
   async (text) => await expect(machineOf('update.conf', [text])).rejects.toThrow(/never reboots.*check-config/),

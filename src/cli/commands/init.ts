@@ -9,9 +9,10 @@ import { problemOf } from '../../schedule/cluster-file.ts'
 import { durationIn } from '../../schedule/duration-text.ts'
 import { EXIT, type ExitCode, UsageError } from '../exit.ts'
 import { writeText } from '../files.ts'
-import { statOf } from '../read-text.ts'
+import { readText, statOf } from '../read-text.ts'
 import { print } from '../terminal.ts'
 import { isYaml } from '../yaml.ts'
+import { holdsFiles } from './check-config-embedded.ts'
 import { configuredBy } from './init-config.ts'
 
 const CLUSTER_FILE = 'seatrial.yaml'
@@ -44,7 +45,10 @@ const checked = (check: Check) => (text: string) => {
 }
 
 export function initOptions(command: Command): Command {
-  command.argument('[config...]', 'update.conf or zincati files of a machine that runs your apps, or a compose file')
+  command.argument(
+    '[config...]',
+    'what configures a machine that runs your apps (update.conf, zincati, Butane, cloud-config), or a compose file',
+  )
   for (const { name, asks, usual, check } of QUESTIONS) {
     const says = asks.charAt(0).toLowerCase() + asks.slice(1)
     command.addOption(new Option(`--${name} <text>`, says).argParser(checked(check)).default(undefined, usual))
@@ -83,8 +87,8 @@ async function services(files: readonly string[], { out, force, ...given }: Init
   return initWorkload([first, ...others], out === CLUSTER_FILE ? WORKLOAD_FOLDER : out, force === true)
 }
 
-/** A compose file, by its name. */
-const isCompose = (path: string): boolean => /\.ya?ml$/i.test(path)
+/** Any YAML but what configures a machine. */
+const isCompose = (path: string): boolean => isYaml(path) && !holdsFiles(readText(path))
 
 async function asked(): Promise<Partial<ClusterText>> {
   using terminal = createInterface({ input: process.stdin, output: process.stdout })
