@@ -22,7 +22,10 @@ const schedule: Schedule = {
   seed: 1,
   topology: cluster({ both: 1 }),
   tuning: { ...QUICK, stormMs: 300_000 },
-  steps: [{ when: { at: 300_000 }, do: 'ask-reboot', machine: 'm0' }],
+  steps: [
+    { when: { at: 0 }, do: 'set-max', group: '', max: 2 },
+    { when: { at: 300_000 }, do: 'ask-reboot', machine: 'm0' },
+  ],
 }
 const file = join(folder, 'schedule.json')
 writeFileSync(file, JSON.stringify(schedule))
@@ -73,6 +76,12 @@ test.each([
     const tidy = [...inOrder, 0]
     const torn = [130, 'SIGKILL'].map((how) => [how, 'no result', 'swept later'])
     expect(ended).toEqual([tidy, tidy, tidy, ...torn])
+    if (command === 'up') {
+      // the limit is part of the cluster, the reboot is not
+      expect(JSON.parse(readFileSync(cases[0]!.result, 'utf8')).schedule.steps).toMatchObject([
+        { do: 'set-max', max: 2 },
+      ])
+    }
     await until(async () => (await left(cases[3]?.pid ?? 0)) === 0)
     expect(await once(seatrial('sweep', '--after', String(cases[4]?.pid)), 'exit')).toEqual([0, null])
     expect(await left(cases[4]?.pid ?? 0)).toBe(0)

@@ -14,12 +14,6 @@ import { unitsBrought } from '../schedule/with-units.ts'
 import { UsageError } from './exit.ts'
 import { readSchedule, readSetting } from './files.ts'
 
-/**
- * @param text a name, or the path of a schedule
- * @throws UsageError
- */
-export const topologyOf = async (text: string): Promise<Topology> => (await clusterOf(text)).topology
-
 /** What to write where units have no machine. */
 export const WITH_FLEET = 'expected a group with "units: {}", or in a schedule a machine with "fleet"'
 
@@ -33,7 +27,11 @@ export interface OwnCluster extends Omit<Partial<Setting>, 'topology'> {
   readonly needNotRun?: readonly string[] | undefined
 }
 
-/** As above, with what a file says beside the machines: its times, its calendar, its apps, its units. */
+/**
+ * The machines, with what a file says beside them: its times, its calendar, its apps, its units.
+ * @param text a name, or the path of a schedule
+ * @throws UsageError
+ */
 export async function clusterOf(text: string): Promise<OwnCluster> {
   if (Object.hasOwn(TOPOLOGIES, text)) return { topology: TOPOLOGIES[text] as Topology }
   if (/^[\w-]+$/.test(text)) {

@@ -4,11 +4,13 @@
 import { type Command, Option } from 'commander'
 import { Orders } from '../../harness/orders.ts'
 import type { Event } from '../../history/event.ts'
+import type { Topology } from '../../machine/topology.ts'
 import { LEISURELY, QUICK_FLEET, QUICK_UPDATES, REALISTIC_FLEET, REALISTIC_UPDATES } from '../../machine/tuning.ts'
 import type { Tuning } from '../../machine/tuning.ts'
 import { describeEvent } from '../../reporting/event-words.ts'
 import { clock } from '../../reporting/time-words.ts'
 import { parseSchedule } from '../../schedule/codec.ts'
+import { stepsFor } from '../../schedule/own-policy.ts'
 import type { Schedule } from '../../schedule/schedule.ts'
 import type { Addresses } from '../../worlds/docker/trial/addresses.ts'
 import type { ExitCode } from '../exit.ts'
@@ -18,7 +20,7 @@ import { recordRun } from '../record-run.ts'
 import { show } from '../show.ts'
 import { progress } from '../progress.ts'
 import { paint, print } from '../terminal.ts'
-import { topologyOf } from '../topologies.ts'
+import { clusterOf } from '../topologies.ts'
 import { listenOf } from './serving.ts'
 import { ControlServer } from './up-control-server.ts'
 import { UpPorts } from './up-ports.ts'
@@ -58,8 +60,10 @@ export const upOptions = (command: Command): Command =>
 export async function upCommand(options: UpOptions): Promise<ExitCode> {
   const { listen, platform: platformPath, out } = options
   const platform = await loadPlatform(platformPath)
-  const schedule = await clusterOf(options)
+  const { topology, limits } = await clusterOf(options.topology)
+  const schedule = scheduleOf(topology, options)
   const orders = new Orders()
+  for (const step of stepsFor(limits)) orders.add(step)
   using interrupt = new Interrupt()
   const line = progress('bringing the cluster up', false)
   let addresses: Addresses = { machines: [] }
@@ -94,8 +98,7 @@ export async function upCommand(options: UpOptions): Promise<ExitCode> {
   }
 }
 
-async function clusterOf({ topology: named, pace }: UpOptions): Promise<Schedule> {
-  const topology = await topologyOf(named)
+function scheduleOf(topology: Topology, { topology: named, pace }: UpOptions): Schedule {
   const tuning = PACES[pace] as Tuning // the choices are its keys
   const name = `up-${named.replace(/^.*[\\/]/, '').replace(/\.json$/, '')}`
   const schedule: Schedule = { seatrial: 'schedule', version: 1, name, seed: 1, topology, tuning, steps: [] }
