@@ -8,10 +8,11 @@ import type { RunResult } from '../reporting/result.ts'
 import type { Schedule } from '../schedule/schedule.ts'
 import { exitOf, type ExitCode } from './exit.ts'
 import { readHistory } from './files.ts'
-import { inRun } from './run-files.ts'
-import { ownPromises, refuseWithoutItsPromises } from './own-promises.ts'
+import { inRun, runAt } from './run-files.ts'
+import { ownPromises } from './own-promises.ts'
 import { resultOf } from './results.ts'
-import { colour, print } from './terminal.ts'
+import { refuseWithoutItsPromises, restOfHunt } from './stored-head.ts'
+import { colour, paint, print, warn } from './terminal.ts'
 
 /** @param path a history, or a run's directory */
 export async function judgeAgain(path: string, options: { readonly json?: boolean }): Promise<ExitCode> {
@@ -20,6 +21,7 @@ export async function judgeAgain(path: string, options: { readonly json?: boolea
   const result = judged(path, await readHistory(inRun(path, 'history.jsonl')), own)
   if (options.json === true) print(escapedInJson(JSON.stringify(result.judgement, null, 2)))
   else print(terminalFormat.render(result, { colour }).trimEnd())
+  for (const line of restOfHunt(runAt(path))) warn(`${paint.yellow('hunt')}     ${line}`)
   return exitOf(result.judgement.verdict)
 }
 

@@ -48,6 +48,7 @@ test('every command that judges or counts knows them', () => {
   seatrial('replay', 'hunt', '--out', 'broken')
   rmSync(join(cwd, 'seatrial.config.mjs'))
   expect(seatrial('replay', 'broken/schedule.json')).toContain('did not keep the promise "mine"')
+  expect(seatrial('run', 'broken/schedule.json')).toContain('did not keep the promise "mine"')
   expect(seatrial('hunt', '--around', 'broken')).toContain('did not keep the promise "mine"')
   for (const command of ['judge', 'replay']) {
     expect(seatrial(command, 'broken')).toContain('did not keep the promise "mine", which is not known here')

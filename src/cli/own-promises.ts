@@ -4,12 +4,9 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { OwnPromises } from '../harness/judge.ts'
-import { brokenInLine } from '../reporting/result-codec.ts'
 import { addKinds, type OwnKinds } from '../schedule/own-kinds.ts'
 import { UsageError } from './exit.ts'
-import { checkedPromises, noSuchPromise } from './own-judges.ts'
-import { linesOf } from './read-text.ts'
-import { startsAs } from './run-files.ts'
+import { checkedPromises } from './own-judges.ts'
 
 export type Config = OwnPromises & OwnKinds
 
@@ -42,22 +39,5 @@ export async function ownPromises(folder = '.'): Promise<OwnPromises> {
   } catch (cause) {
     if (!(cause instanceof RangeError)) throw cause
     throw new UsageError(`${file}: ${cause.message}`, { cause })
-  }
-}
-
-/**
- * A run that broke a promise of one's own would look mended where that is not known.
- * @param result the file, of which only the beginning is read
- * @throws UsageError
- */
-export function refuseWithoutItsPromises(result: string, own: OwnPromises): void {
-  if (!startsAs(result, 'result')) return
-  for (const line of linesOf(result)) {
-    if (line.startsWith('  "events": ')) return
-    const lacking = brokenInLine(line).find((id) => noSuchPromise(id, own) !== undefined)
-    if (lacking === undefined) continue
-    throw new UsageError(
-      `${result}: did not keep the promise "${lacking}", which is not known here: name it in a ${FILES[0]} in this folder`,
-    )
   }
 }

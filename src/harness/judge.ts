@@ -77,3 +77,7 @@ export const onlyUntried = ({ verdict, invariants: judged }: Judgement): boolean
 /** The ids of the invariants that a judgement finds violated, in their order. */
 export const violatedBy = (judgement: Judgement): readonly string[] =>
   judgement.invariants.filter(({ verdict }) => verdict.kind === 'violated').map(({ id }) => id)
+
+/** The goals that a schedule expects, and its run has not met. */
+export const goalsMissed = (run: { readonly schedule: Schedule; readonly judgement: Judgement }): readonly string[] =>
+  (run.schedule.expect?.goals ?? []).filter((id) => !run.judgement.goals.some((goal) => goal.id === id && goal.met))

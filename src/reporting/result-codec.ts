@@ -130,14 +130,21 @@ export function formatResult({ events, ...head }: RunResult): string {
   return `{\n${[...fields, `  "events": ${history}`].join(',\n')}\n}\n`
 }
 
-/** The promises that broke, where this line of a result is its judgement: so nobody reads a long history for them. */
-export function brokenInLine(line: string): readonly string[] {
-  const [, json] = /^ {2}"judgement": (\{.*\}),\s*$/.exec(line) ?? []
+export type ResultHead = Partial<Pick<RunResult, 'judgement' | 'hunt' | 'platformPath'>>
+
+const headSchema = z.object({
+  judgement: judgement.exactOptional(),
+  hunt: hunt.exactOptional(),
+  platformPath: z.string().exactOptional(),
+})
+
+/** What one line of a result says of these: so nobody reads a long history for them. */
+export function headInLine(line: string): ResultHead {
+  const [, field] = /^ {2}("(?:judgement|hunt|platformPath)": .*),\s*$/.exec(line) ?? []
   try {
-    const verdicts = json === undefined ? [] : (judgement.safeParse(parseJson(json)).data?.invariants ?? [])
-    return verdicts.flatMap(({ id, verdict }) => (verdict.kind === 'violated' ? [id] : []))
+    return field === undefined ? {} : (headSchema.safeParse(parseJson(`{${field}}`)).data ?? {})
   } catch (error) {
-    if (error instanceof JsonInvalid) return []
+    if (error instanceof JsonInvalid) return {}
     throw error
   }
 }

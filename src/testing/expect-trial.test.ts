@@ -96,6 +96,12 @@ test('what broke is said though its report cannot be written', async () => {
   await expect(failing).rejects.toThrow(/VIOLATED {2}m1 did\.[^]*not written: .*blocked/)
 })
 
+test('one schedule fails where it misses a goal that it is kept for, and takes no option of a hunt', async () => {
+  const kept = { ...oneReboot, expect: { violated: [], goals: ['contended-lock'] } }
+  await expect(expectTrial(reference).toHoldOn(kept)).rejects.toThrow('expected contended-lock to be met')
+  await expect(expectTrial(reference).toHoldOn(oneReboot, { seed: 2 } as object)).rejects.toThrow('no option seed')
+})
+
 test('what holds passes', async () => {
   await expectTrial(reference).toHold({ runs: 20 })
   await expectTrial(reference).toHoldOn(oneReboot)

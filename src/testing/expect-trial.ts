@@ -6,7 +6,7 @@ import { mistakeIn } from '../cli/platforms.ts'
 import { guardedSim } from '../cli/subject.ts'
 import { hunt } from '../harness/hunt.ts'
 import type { HuntTally } from '../harness/hunt-tally.ts'
-import type { OwnPromises } from '../harness/judge.ts'
+import { goalsMissed, type OwnPromises } from '../harness/judge.ts'
 import { runTrialNow, type Tried } from '../harness/trial.ts'
 import { suggestion } from '../machine/meant.ts'
 import type { Platform } from '../machine/platform.ts'
@@ -40,7 +40,7 @@ export interface TrialExpectation {
   readonly toHold: (options?: ToHoldOptions) => Promise<HuntTally>
   /**
    * Runs one schedule, such as one that once broke a promise.
-   * @throws TrialFailed
+   * @throws TrialFailed also where it misses a goal that it expects: it no longer tries what it is kept for
    */
   readonly toHoldOn: (schedule: Schedule, options?: OnOneSchedule) => Promise<void>
 }
@@ -68,11 +68,13 @@ export function expectTrial(platform: Platform): TrialExpectation {
   }
   const toHoldOn: TrialExpectation['toHoldOn'] = async (schedule, options = {}) => {
     const at = stackBelow(toHoldOn)
-    const { out, faults, actions, ...own } = checked(options)
+    const { out, faults, actions, ...own } = checked(options, ON_ONE_SCHEDULE)
     const time = await timeOfTest()
     addKinds({ faults, actions })
     const tried = runTrialNow(guardedSim, schedule, platform, own)
     if (tried.judgement.verdict !== 'holds') throw await failed(platform, { tried, out }, at, time)
+    const [missed] = goalsMissed(tried)
+    if (missed !== undefined) throw new TrialFailed(`expected ${missed} to be met, and it was not`, tried, at)
   }
   return { toHold, toHoldOn }
 }
@@ -106,7 +108,7 @@ async function timeOfTest(): Promise<TimeOfTest> {
 async function huntInTime(platform: Platform, options: ToHoldOptions, at: string): Promise<HuntTally> {
   const time = await timeOfTest()
   const { limitMs, passedMs } = time
-  const { runs = Infinity, seed = 1, out, faults, actions, ...drawn } = checked(options)
+  const { runs = Infinity, seed = 1, out, faults, actions, ...drawn } = checked(options, OPTIONS)
   addKinds({ faults, actions })
   const outcome = await inTurns(
     hunt({
@@ -136,8 +138,16 @@ async function huntInTime(platform: Platform, options: ToHoldOptions, at: string
   }
 }
 
+const ON_ONE_SCHEDULE: Readonly<Record<keyof OnOneSchedule, true>> = {
+  out: true,
+  invariants: true,
+  goals: true,
+  faults: true,
+  actions: true,
+}
+
 const OPTIONS: Readonly<Record<keyof ToHoldOptions, true>> = {
-  ...{ runs: true, seed: true, invariant: true, out: true, invariants: true, goals: true, faults: true, actions: true },
+  ...{ runs: true, seed: true, invariant: true, ...ON_ONE_SCHEDULE },
   ...{ pace: true, topology: true, tuning: true, startsAt: true, apps: true, updates: true, fleet: true, turns: true },
   ...{ units: true, maxSteps: true, limits: true, without: true },
 }
@@ -159,8 +169,8 @@ function refuseWrongChoices(options: ToHoldOptions): void {
 }
 
 /** What is misspelt would be left out, and the test pass without it. */
-function checked<Options extends ToHoldOptions>(options: Options): Options {
-  const known = Object.keys(OPTIONS)
+function checked<Options extends ToHoldOptions>(options: Options, allowed: object): Options {
+  const known = Object.keys(allowed)
   const strange = Object.keys(options).find((name) => !known.includes(name))
   if (strange !== undefined) {
     throw new RangeError(

@@ -8,6 +8,7 @@ import { passingSample, violatedSample } from '../../reporting/sample-result.ts'
 import { UsageError } from '../exit.ts'
 import { writeHunt } from '../hunt-directory.ts'
 import { openDirectory } from '../run-directory.ts'
+import { restOfHunt } from '../stored-head.ts'
 import { mergeCommand } from './merge.ts'
 
 let folder: string
@@ -111,4 +112,15 @@ test('a find whose folder cannot be made is printed, and so is the verdict', asy
   expect(await merge('shards')).toBe(1)
   const printed = jest.mocked(process.stdout).write.mock.calls.join('')
   expect(printed).toMatch(/VIOLATED[^]*save this, of finds\/2-[\w-]+, as a file[^]*"seatrial": "schedule"/)
+})
+
+test('whoever replays or judges its one run is told of the other finds, and of what is missing', async () => {
+  await shard(1, find('a'), find('b'))
+  await shard(2)
+  expect(restOfHunt(at('shards', '2'))).toEqual([])
+  await merge('shards')
+  expect(restOfHunt(at('merged'))).toEqual([
+    'this is one of the 128 schedules of a hunt without an answer (not looked at: shard 3/3 of seed 7)',
+    expect.stringMatching(/^another find: npx seatrial replay \S+merged.finds.2-/),
+  ])
 })

@@ -7,11 +7,12 @@ import type { Judgement } from '../../invariants/verdict.ts'
 import type { RunResult } from '../../reporting/result.ts'
 import type { ExitCode } from '../exit.ts'
 import { runAt, SCHEDULES, startsAs } from '../run-files.ts'
-import { ownPromises, refuseWithoutItsPromises } from '../own-promises.ts'
+import { ownPromises } from '../own-promises.ts'
 import { statOf } from '../read-text.ts'
 import { show } from '../show.ts'
+import { refuseWithoutItsPromises, restOfHunt } from '../stored-head.ts'
 import { platformBeside, platformOf, readRun, type StoredRun } from '../stored-run.ts'
-import { paint, print } from '../terminal.ts'
+import { paint, print, warn } from '../terminal.ts'
 import { runCommand, runSchedule, type RunOptions } from './run.ts'
 
 export type ReplayOptions = Partial<RunOptions>
@@ -36,9 +37,11 @@ export async function replayCommand(given: string, options: ReplayOptions): Prom
   const on = platform === undefined ? {} : { platform }
   if (!before) return runCommand(isDirectory ? join(path, 'schedule.json') : path, { world: 'sim', ...options, ...on })
   const world = options.world ?? before.world
+  const rest = restOfHunt(runAt(path)) // before the run, which may be written there
   const { result, written } = await runSchedule(before.schedule, before.id ?? path, { ...options, ...on, world })
   const code = show(result, written, options.json === true)
   if (options.json !== true) print(`${paint.dim('replay')}   ${compare(before, result, statOf(beside) !== undefined)}`)
+  for (const line of rest) warn(`${paint.yellow('hunt')}     ${line}`)
   return code
 }
 

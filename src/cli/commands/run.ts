@@ -1,7 +1,8 @@
 // `seatrial run FILE`: one schedule, in the world of choice.
 
+import { join } from 'node:path'
 import type { Command } from 'commander'
-import { violatedBy } from '../../harness/judge.ts'
+import { goalsMissed, violatedBy } from '../../harness/judge.ts'
 import type { RunResult } from '../../reporting/result.ts'
 import type { Schedule } from '../../schedule/schedule.ts'
 import { withUnits } from '../../schedule/with-units.ts'
@@ -10,10 +11,13 @@ import { type ExitCode, UsageError } from '../exit.ts'
 import { readSchedule } from '../files.ts'
 import { keepTrialsYoung } from '../heap.ts'
 import { Interrupt } from '../interrupt.ts'
+import { ownPromises } from '../own-promises.ts'
 import { loadPlatform } from '../platforms.ts'
 import { type RecordedRun, recordRun } from '../record-run.ts'
+import { runAt } from '../run-files.ts'
 import { show } from '../show.ts'
 import { refuseTypos } from '../slips.ts'
+import { promiseLacking } from '../stored-head.ts'
 import { progress } from '../progress.ts'
 import { paint, warn } from '../terminal.ts'
 import { WITH_FLEET } from '../topologies.ts'
@@ -39,20 +43,20 @@ export async function runCommand(file: string | undefined, options: RunOptions, 
   if (schedule === undefined) throw new UsageError(`${file}: no machine runs units, ${WITH_FLEET}`)
   refuseTypos(file, schedule)
   const seeded = options.seed === undefined ? schedule : { ...schedule, seed: options.seed }
+  const lacking = promiseLacking(join(runAt(file), 'result.json'), await ownPromises())
   const { result, written } = await runSchedule(seeded, file, options)
   const code = show(result, written, options.json === true)
   for (const what of notAsExpected(result)) warn(`${paint.yellow('expected')} ${what}`)
+  if (lacking !== undefined) warn(`${paint.yellow('mind')}     ${lacking}`)
   return code
 }
 
 /** A schedule that is kept for a situation may no longer get there. The exit code stays that of the verdict. */
-function notAsExpected({ schedule, judgement }: RunResult): readonly string[] {
-  const { violated = [], goals = [] } = schedule.expect ?? {}
-  const kept = violated.filter((id) => !violatedBy(judgement).includes(id))
-  const missed = goals.filter((id) => !judgement.goals.some((goal) => goal.id === id && goal.met))
+function notAsExpected(result: RunResult): readonly string[] {
+  const kept = (result.schedule.expect?.violated ?? []).filter((id) => !violatedBy(result.judgement).includes(id))
   return [
     ...kept.map((id) => `${id} to break, and it did not`),
-    ...missed.map((id) => `${id} to be met, and it was not`),
+    ...goalsMissed(result).map((id) => `${id} to be met, and it was not`),
   ]
 }
 
