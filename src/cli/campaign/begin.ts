@@ -51,7 +51,8 @@ export async function begin(keys: Keys, wanted: Wanted): Promise<Campaign> {
       `there is a campaign "${name}" already, with other ${listed}; expected the same, --join, or another --campaign`,
     )
   }
-  return { ...there, ...time }
+  const { endsAt: _, ...timeless } = there // it ends as it is told now
+  return { ...timeless, ...time }
 }
 
 /** What is typed otherwise than it is called here. A cluster's file brings several. */

@@ -1,18 +1,20 @@
 // One hunt on many machines, around a real Redis server: every schedule is judged once, whoever comes, goes and dies.
 
 import { type ChildProcess, spawn } from 'node:child_process'
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { once } from 'node:events'
+import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals'
 import { begin, type Wanted } from './begin.ts'
-import { fingerprintOf } from './fingerprint.ts'
+import { fingerprintOf, loadedFor } from './fingerprint.ts'
 import { type Campaign, Keys } from './campaign.ts'
+import { judgeFor } from './judge.ts'
 import { Lead } from './lead.ts'
 import { addressOf, Connection } from './queue.ts'
 import { type Judge, work } from './worker.ts'
-import type { Hunted } from '../../reporting/hunted.ts'
+import { type Hunted, joinHunts, resultOfHunt } from '../../reporting/hunted.ts'
 import { parseResult } from '../../reporting/result-codec.ts'
 import { passingSample } from '../../reporting/sample-result.ts'
 import { type RedisServer, startRedis, withoutRedis } from './redis-fixture.ts'
@@ -27,6 +29,7 @@ const withRedis = withoutRedis ? describe.skip : describe
 withRedis('a campaign', () => {
   let redis: RedisServer
   let connection: Connection
+  const stays = new AbortController().signal
   const address = (): string => `redis://:${SECRET}@127.0.0.1:${redis.port}`
   beforeAll(async () => {
     redis = await startRedis('--requirepass', SECRET)
@@ -47,7 +50,6 @@ withRedis('a campaign', () => {
         ...{ violated: [], shares: [{ seed: 7, options: '', of: shares, done: [share] }] },
       },
     })
-    const stays = new AbortController().signal
     const lead = new Lead(connection, 'stub', campaign)
     await lead.take(stays)
     await new Keys(connection, 'stub').begin(campaign)
@@ -108,12 +110,74 @@ withRedis('a campaign', () => {
       name: 'led',
       hunt: { seed: 7, maxRuns: 64 },
       hasSeed: true,
-      code: await fingerprintOf(undefined),
+      code: fingerprintOf(await loadedFor(undefined)),
     } as Wanted
     const first = await begin(keys, wanted)
     expect(await begin(keys, { ...wanted, seconds: 1 })).toHaveProperty('endsAt')
     expect(await keys.read()).toEqual(first)
+    await keys.change({ ...first, endsAt: 1 })
+    expect(await begin(keys, wanted)).not.toHaveProperty('endsAt')
     await new Lead(connection, 'led', first).forget()
+  })
+
+  test('is not kept in another database than the one that is named', () =>
+    expect(Connection.to(addressOf(`${address()}/99`))).rejects.toThrow('DB index is out of range'))
+
+  /** Three shares in the queue. */
+  async function filled(name: string, more: object) {
+    const campaign = { id: name, hunt: { maxRuns: 192 }, shares: 3, silenceMs: 30_000, ...more } as unknown as Campaign
+    const lead = new Lead(connection, name, campaign)
+    await new Keys(connection, name).begin(campaign)
+    await lead.fill()
+    return { campaign, lead }
+  }
+
+  test('whose time is up is whole, and says nothing of a promise that it has not put to the test', async () => {
+    const { campaign, lead } = await filled('late', { endsAt: 1 })
+    const leaves = new AbortController()
+    const sums = { seed: 7, runs: 64, ms: 1, virtualMs: 1, undecided: 0, goals: {}, steps: {}, violated: [] }
+    const shares = [{ seed: 7, options: '--invariant no-crash', of: 3, done: [1] }]
+    const judge: Judge = async (share) => {
+      if (share > 1) leaves.abort()
+      return { runs: [passingSample()], hunt: { ...sums, shares } }
+    }
+    const worker = work(connection, campaign, { name: 'late', threads: 1, judge, signal: leaves.signal })
+    await once(leaves.signal, 'abort')
+    await worker.stop()
+    const hunted = await lead.untilOver(stays, () => {})
+    expect(resultOfHunt(hunted!)).toMatchObject({ judgement: { verdict: 'undecided' }, hunt: { ended: 'time' } })
+    expect(joinHunts([hunted!]).hunt.missing).toBeUndefined()
+    await lead.leave()
+    await lead.forget()
+  })
+
+  test('gets its shares back from a worker whose platform was edited', async () => {
+    const file = join(folder, 'edited.mjs')
+    writeFileSync(file, "export default { name: 'mine', *proveBoot() {}, *lockDaemon() {} }\n")
+    const loaded = await loadedFor(file)
+    const { campaign, lead } = await filled('edited', { code: fingerprintOf(loaded) })
+    appendFileSync(file, '// mended\n')
+    const refused = Promise.withResolvers<void>()
+    const judge: Judge = (...share) => judgeFor(campaign, file, loaded)(...share).finally(refused.resolve)
+    const worker = work(connection, campaign, { name: 'edited', threads: 1, judge, signal: stays })
+    await refused.promise
+    await worker.stop()
+    expect(worker.unfit()?.message).toMatch(/^the code here has changed/)
+    expect(await connection.redis.llen('seatrial:edited:edited:wait')).toBe(3)
+    await lead.forget()
+  })
+
+  test('of which nothing can be judged says why, and leaves nothing', async () => {
+    const lead = seatrial(
+      '--queue',
+      address(),
+      '--workers',
+      '1',
+      '--platform',
+      path('../../../docs/own-updates/platform.ts'),
+    )
+    expect([await lead.end, lead.said()]).toEqual([2, expect.stringContaining('run in containers only')])
+    expect(await connection.redis.keys('*')).toEqual([])
   })
 
   test('judges every schedule once, though a worker is killed in the middle of a share', async () => {
@@ -129,12 +193,12 @@ withRedis('a campaign', () => {
     const killed = seatrial(...queue, ...platform, '--join', '--workers', '1')
     await killed.says('a trial is under way')
     killed.child.kill('SIGKILL')
-    const stays = seatrial(...queue, ...platform, '--join')
-    expect([await lead.end, await stays.end]).toEqual([0, 0])
+    const second = seatrial(...queue, ...platform, '--join')
+    expect([await lead.end, await second.end]).toEqual([0, 0])
     const { hunt } = parseResult(readFileSync(join(out, 'result.json'), 'utf8'))
     expect(hunt).toMatchObject({ runs: 192, shares: [{ of: 3, done: [1, 2, 3] }] })
-    expect(stays.said()).toContain('3 shares, 192 schedules')
-    for (const { said } of [lead, killed, stays]) expect(said()).not.toContain(SECRET)
+    expect(second.said()).toContain('3 shares, 192 schedules')
+    for (const { said } of [lead, killed, second]) expect(said()).not.toContain(SECRET)
     expect(await connection.redis.keys('*')).toEqual([])
   })
 })

@@ -1,33 +1,27 @@
-// Loads what a hunt runs, and says which code that was. In a thread of its own, which has loaded nothing before. fingerprint.ts
+// Loads what a hunt runs, and says which files that were. In a thread of its own, which has loaded nothing before. fingerprint.ts
 // is its other end.
 
-import { createHash } from 'node:crypto'
-import { readFileSync } from 'node:fs'
 import { registerHooks } from 'node:module'
 import { fileURLToPath } from 'node:url'
 import { parentPort, workerData } from 'node:worker_threads'
-import type { Fingerprint, FingerprintMessage } from './fingerprint.ts'
+import type { FingerprintMessage, Loaded } from './fingerprint.ts'
 
 const files = new Set<string>()
 registerHooks({
   load(url, context, next) {
-    if (url.startsWith('file:')) files.add(url)
+    if (url.startsWith('file:')) files.add(fileURLToPath(url.replace(/[?#].*$/, '')))
     return next(url, context)
   },
 })
 
-/** Of the files that were loaded since it was asked last; empty: none was. Where they lie and how their lines end is nobody's concern. */
-function taken(): string {
-  if (files.size === 0) return ''
-  const texts = [...files].map((url) => readFileSync(fileURLToPath(url.replace(/[?#].*$/, '')), 'latin1'))
+/** The files that were loaded since it was asked last. */
+function taken(): readonly string[] {
+  const all = [...files]
   files.clear()
-  const hashes = texts.map((text) => hashOf(text.replace(/^\xEF\xBB\xBF/, '').replaceAll('\r\n', '\n')))
-  return hashOf(hashes.toSorted().join()).slice(0, 12)
+  return all
 }
 
-const hashOf = (text: string): string => createHash('sha256').update(text, 'latin1').digest('hex')
-
-async function look(path: string | undefined): Promise<Fingerprint> {
+async function look(path: string | undefined): Promise<Loaded> {
   await import('../../index.ts')
   const { loadPlatform } = await import('../platforms.ts')
   const { ownPromises } = await import('../own-promises.ts')

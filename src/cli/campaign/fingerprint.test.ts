@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from '@jest/globals'
-import { difference, fingerprintOf } from './fingerprint.ts'
+import { difference, fingerprintOf, loadedFor } from './fingerprint.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'seatrial-fingerprint-'))
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -21,10 +21,10 @@ function platformIn(machine: string, helper: string, saved = (text: string): str
 test('a platform is the same wherever it lies and however its lines end, and another one if a file that it loads is', async () => {
   const helper = "export const name = 'mine'\n"
   const [here, there, other] = await Promise.all([
-    fingerprintOf(platformIn('here', helper)),
-    fingerprintOf(platformIn('there', helper, (text) => `\uFEFF${text.replaceAll('\n', '\r\n')}`)),
-    fingerprintOf(platformIn('other', `${helper}export const more = 1\n`)),
-  ])
+    loadedFor(platformIn('here', helper)),
+    loadedFor(platformIn('there', helper, (text) => `\uFEFF${text.replaceAll('\n', '\r\n')}`)),
+    loadedFor(platformIn('other', `${helper}export const more = 1\n`)),
+  ]).then(([a, b, c]) => [fingerprintOf(a), fingerprintOf(b), fingerprintOf(c)] as const)
   expect(difference(here, there)).toBeUndefined()
   expect(difference(here, other)).toMatch(
     /^its platform is mine \w{12}, and the one here mine \w{12}; expected the same/,

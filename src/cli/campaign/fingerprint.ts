@@ -1,7 +1,9 @@
 // Which code a hunt runs. Two machines look at the same schedules in the same way only where seatrial, the packages that it
 // uses and the platform on trial are the same to the byte.
 
+import { createHash } from 'node:crypto'
 import { once } from 'node:events'
+import { readFileSync } from 'node:fs'
 import { Worker } from 'node:worker_threads'
 import { UsageError } from '../exit.ts'
 import { version } from '../version.ts'
@@ -16,22 +18,48 @@ export interface Fingerprint {
   readonly name: string
 }
 
-export type FingerprintMessage = Fingerprint | { readonly why: string }
+/** The files behind a fingerprint, on this machine. */
+export interface Loaded {
+  readonly seatrial: readonly string[]
+  readonly platform: readonly string[]
+  readonly name: string
+}
+
+export type FingerprintMessage = Loaded | { readonly why: string }
 
 /**
  * @param platform the path of its module; absent: the reference
  * @throws UsageError where it cannot be loaded
  */
-export async function fingerprintOf(platform: string | undefined): Promise<Fingerprint> {
+export async function loadedFor(platform: string | undefined): Promise<Loaded> {
   const thread = new Worker(THREAD, { workerData: platform })
   try {
     const [message] = (await once(thread, 'message')) as [FingerprintMessage]
     if ('why' in message) throw new UsageError(message.why)
-    return { ...message, seatrial: `${version} ${message.seatrial}` }
+    return message
   } finally {
     await thread.terminate()
   }
 }
+
+/** As the files are now. @throws UsageError where one is gone */
+export function fingerprintOf({ seatrial, platform, name }: Loaded): Fingerprint {
+  try {
+    return { seatrial: `${version} ${hashOfFiles(seatrial)}`, platform: hashOfFiles(platform), name }
+  } catch (cause) {
+    throw new UsageError(`its code cannot be read any more (${String(cause)})`, { cause })
+  }
+}
+
+/** Empty: there are none. Where they lie and how their lines end is nobody's concern. */
+function hashOfFiles(paths: readonly string[]): string {
+  if (paths.length === 0) return ''
+  const texts = paths.map((path) => readFileSync(path, 'latin1'))
+  const hashes = texts.map((text) => hashOf(text.replace(/^\xEF\xBB\xBF/, '').replaceAll('\r\n', '\n')))
+  return hashOf(hashes.toSorted().join()).slice(0, 12)
+}
+
+const hashOf = (text: string): string => createHash('sha256').update(text, 'latin1').digest('hex')
 
 /** What is not the same, in words; undefined where all is. */
 export function difference(here: Fingerprint, there: Fingerprint): string | undefined {

@@ -1,12 +1,29 @@
 // Looks at one share of a campaign, in a thread of its own.
 
+import { UsageError } from '../exit.ts'
 import { HuntThreads } from '../hunting/drive.ts'
 import { huntedOf } from '../hunting/hunted.ts'
 import type { Campaign } from './campaign.ts'
+import { difference, fingerprintOf, type Loaded } from './fingerprint.ts'
 import type { Judge } from './worker.ts'
 
-/** @param platform the path of its module on this machine; absent: the reference */
-export const judgeFor =
+/**
+ * Each share loads the code anew, which somebody may have edited meanwhile.
+ * @param platform the path of its module on this machine; absent: the reference
+ */
+export function judgeFor(campaign: Campaign, platform: string | undefined, loaded: Loaded): Judge {
+  const judge = inThread(campaign, platform)
+  const refuseChanged = (): void => {
+    const differs = difference(fingerprintOf(loaded), campaign.code)
+    if (differs !== undefined) throw new UsageError(`the code here has changed since the campaign began: ${differs}`)
+  }
+  return async (...share) => {
+    refuseChanged()
+    return judge(...share).finally(refuseChanged)
+  }
+}
+
+const inThread =
   ({ hunt, shares }: Campaign, platform: string | undefined): Judge =>
   async (share, maxMs, signal) => {
     const job = { ...hunt, maxMs, shard: { index: share, of: shares } }

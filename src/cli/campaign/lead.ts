@@ -41,6 +41,7 @@ export class Lead {
   /** The server has lost its data, or somebody has removed it. */
   #isGone = false
   #failure: string | undefined
+  #lost: readonly string[] = []
 
   constructor(connection: Connection, name: string, campaign: Campaign) {
     this.#campaign = campaign
@@ -82,6 +83,11 @@ export class Lead {
     return this.#failure
   }
 
+  /** Once it is over: what should have been judged and was not, a few words each. */
+  get lost(): readonly string[] {
+    return this.#lost
+  }
+
   get #post(): string {
     return this.#queue.toKey('lead')
   }
@@ -106,6 +112,7 @@ export class Lead {
     const ended = this.#ended(signal, onNews).catch((error: unknown) => this.#failed(error))
     const { end, lost } = await Promise.race([ended, unanswered(signal)])
     const { hunted } = this.#joined
+    this.#lost = lost
     return hunted && whole(hunted, end, lost)
   }
 
@@ -173,9 +180,12 @@ async function unanswered(signal: AbortSignal): Promise<Ended> {
   return { end: 'interrupted', lost: ['what the server had when it stopped answering'] }
 }
 
-/** Shares that nobody was to judge any more are not missing. */
+/** Shares that nobody was to judge any more are not missing: once its time is up it is whole, as any hunt is. */
 function whole({ hunt, runs }: Hunted, ended: HuntEnd, lost: readonly string[]): Hunted {
   const { missing = [], ...rest } = hunt
   const all = ended === 'runs' ? [...lost, ...missing] : lost
-  return { runs, hunt: { ...rest, ended, ...(all.length > 0 && { missing: all }) } }
+  const shares = ended === 'time' && {
+    shares: (hunt.shares ?? []).map(({ seed, options }) => ({ seed, options, of: 1, done: [1] })),
+  }
+  return { runs, hunt: { ...rest, ...shares, ended, ...(all.length > 0 && { missing: all }) } }
 }

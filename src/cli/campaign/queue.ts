@@ -110,6 +110,7 @@ export class Connection implements AsyncDisposable {
     try {
       await redis.connect()
       await redis.ping()
+      if (why !== '') throw new Error(why) // where there is no such database, ioredis goes on in the first
     } catch (cause) {
       redis.disconnect()
       throw new QueueUnavailable(`${shown}: ${why || reasonOf(cause)}`, { cause })

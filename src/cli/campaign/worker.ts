@@ -4,6 +4,7 @@
 import type { Job } from 'bullmq'
 import { gunzipSync, gzipSync } from 'node:zlib'
 import type { Hunted } from '../../reporting/hunted.ts'
+import { UsageError } from '../exit.ts'
 import { type Campaign, Keys, queueOf, type Share } from './campaign.ts'
 import type { Connection } from './queue.ts'
 
@@ -11,7 +12,10 @@ import type { Connection } from './queue.ts'
 const MOST_DEATHS = 10
 const HOUR_MS = 3_600_000
 
-/** Looks at one share of a campaign, for so long at most. It throws once the signal has come. */
+/**
+ * Looks at one share of a campaign, for so long at most. It throws once the signal has come, and a UsageError where this machine can
+ * judge none.
+ */
 export type Judge = (share: number, maxMs: number, signal: AbortSignal) => Promise<Hunted>
 
 export interface WorkerOptions {
@@ -29,8 +33,8 @@ export interface Done {
 }
 
 /**
- * @returns `stop`, which ends it once the shares that are under way are judged, and `giveUp`, which gives them back as a signal
- * does
+ * @returns `stop`, which ends it once the shares that are under way are judged, `giveUp`, which gives them back as a signal
+ * does, and `unfit`, which says why it has given up by itself
  */
 export function work(connection: Connection, campaign: Campaign, options: WorkerOptions) {
   const { name, threads, judge } = options
@@ -39,12 +43,15 @@ export function work(connection: Connection, campaign: Campaign, options: Worker
   const { bullmq, redis } = connection
   const keys = new Keys(connection, name)
   let done: Done = { shares: 0, runs: 0 }
+  let unfit: UsageError | undefined
 
   async function take(job: Job<Share, string>, token = ''): Promise<string> {
     await keys.keep(worker)
     const { endsAt } = (await keys.read()) ?? campaign // whoever leads it may have thought better of it
     const left = endsAt === undefined ? Infinity : endsAt - (await keys.now())
     const hunted = await judge(job.data.share, Math.max(0, left), signal).catch((error: unknown) => {
+      // it would fail at one share after the other, faster than others judge them
+      if (error instanceof UsageError) gaveUp.abort((unfit = error))
       if (!signal.aborted) throw error
       return undefined
     })
@@ -81,7 +88,7 @@ export function work(connection: Connection, campaign: Campaign, options: Worker
     gaveUp.abort()
     return stop()
   }
-  return { stop, giveUp, [Symbol.asyncDispose]: async () => void (await giveUp()) }
+  return { stop, giveUp, unfit: () => unfit, [Symbol.asyncDispose]: async () => void (await giveUp()) }
 }
 
 export const pack = (hunted: Hunted): string => gzipSync(JSON.stringify(hunted)).toString('base64')

@@ -7,14 +7,15 @@ import { printableLine } from '../../reporting/printable.ts'
 import { count } from '../../reporting/time-words.ts'
 import { begin } from '../campaign/begin.ts'
 import { type Campaign, DEFAULT_NAME, Keys } from '../campaign/campaign.ts'
-import { difference, fingerprintOf } from '../campaign/fingerprint.ts'
+import { difference, fingerprintOf, loadedFor } from '../campaign/fingerprint.ts'
 import { judgeFor } from '../campaign/judge.ts'
 import { Lead, type News } from '../campaign/lead.ts'
 import { addressOf, Connection, QueueUnavailable } from '../campaign/queue.ts'
 import { work } from '../campaign/worker.ts'
 import { EXIT, exitOf, type ExitCode, UsageError } from '../exit.ts'
 import { writeHunt } from '../hunt-directory.ts'
-import { printJoined } from '../hunting/print.ts'
+import { MOST_RUNS } from '../hunting/drive.ts'
+import { printCutShort, printJoined } from '../hunting/print.ts'
 import type { HuntJob } from '../hunting/thread.ts'
 import { Interrupt } from '../interrupt.ts'
 import { ownPromises } from '../own-promises.ts'
@@ -43,7 +44,7 @@ interface LeadOptions extends CampaignOptions {
 /** What a campaign brings. */
 const SAID = [
   ...['seed', 'runs', 'seconds', 'first', 'all', 'patience', 'shard', 'pace'],
-  ...['invariant', 'without', 'topology', 'units', 'out', 'json'],
+  ...['invariant', 'without', 'topology', 'units', 'updates', 'fleet', 'out', 'json'],
 ]
 
 const LOOK_MS = 2_000
@@ -56,7 +57,8 @@ export async function leadCommand(job: HuntJob, options: LeadOptions): Promise<E
   const { campaign: name, out, json = false, workers: threads = availableParallelism() } = options
   using interrupt = new Interrupt()
   const signal = leaving(interrupt)
-  const code = await fingerprintOf(job.platform)
+  const loaded = await loadedFor(job.platform)
+  const code = fingerprintOf(loaded)
   const about = { world: 'sim', called: `hunt-${code.name}`, startedAt: new Date() } as const
   using directory = openDirectory(out, about)
   await using connection = await open(options)
@@ -66,16 +68,27 @@ export async function leadCommand(job: HuntJob, options: LeadOptions): Promise<E
   if (!json) for (const line of [...options.heading, ...headingOf(campaign, options)]) print(line)
   const lead = new Lead(connection, name, campaign)
   await lead.take(signal)
-  if (options.seconds !== undefined) await keys.change(campaign)
+  if ((await keys.read())?.endsAt !== campaign.endsAt) await keys.change(campaign)
   await lead.fill()
-  const judge = judgeFor(campaign, job.platform)
+  const judge = judgeFor(campaign, job.platform, loaded)
   await using worker = threads > 0 ? work(connection, campaign, { name, threads, judge, signal }) : undefined
   const seen = new Seen(json)
-  const hunted = await lead.untilOver(signal, (news) => seen.hear(news))
+  const hunted = await lead.untilOver(signal, (news) => {
+    seen.hear(news)
+    const unfit = worker?.unfit()
+    if (unfit) throw unfit
+  })
   seen.stop()
   const { failure } = lead
-  if (!hunted)
-    throw signal.aborted ? signal.reason : new QueueUnavailable(failure ?? 'no share of the campaign was judged')
+  if (!hunted) {
+    signal.throwIfAborted()
+    const unfit = worker?.unfit()
+    if (failure !== undefined && !unfit) throw new QueueUnavailable(failure)
+    await worker?.giveUp()
+    await lead.leave()
+    await lead.forget() // there is nothing to go on from, and it would be in the way of the next one
+    throw unfit ?? new QueueUnavailable(['no share of the campaign was judged', ...lead.lost.slice(0, 1)].join(': '))
+  }
   const id = runId(about)
   const { result, written } = await writeHunt(directory, {
     ...hunted,
@@ -84,6 +97,7 @@ export async function leadCommand(job: HuntJob, options: LeadOptions): Promise<E
   if (json) show(result, written, true)
   else {
     printJoined(result, seen.judged, await ownPromises())
+    if (result.hunt?.ended === 'time' && job.maxRuns !== MOST_RUNS) printCutShort(job.maxRuns)
     showFiles(result, written)
   }
   if (failure !== undefined) {
@@ -107,23 +121,25 @@ function refuse(options: object, others: readonly string[], why: string): void {
 }
 
 /** Takes shares of somebody's campaign until that is over. Where there is none yet it waits for one. */
-export async function joinCommand(options: CampaignOptions): Promise<ExitCode> {
-  refuse(options, SAID, 'whoever leads the campaign has said so, expected nothing with --join')
+export async function joinCommand(options: CampaignOptions, isTyped: (name: string) => boolean): Promise<ExitCode> {
+  refuse(options, SAID.filter(isTyped), 'whoever leads the campaign has said so, expected nothing with --join')
   const { campaign: name, platform, workers: threads = availableParallelism() } = options
   using interrupt = new Interrupt()
   const signal = leaving(interrupt)
   await using connection = await open(options)
   const keys = new Keys(connection, name)
-  const code = await fingerprintOf(platform)
+  const loaded = await loadedFor(platform)
   const campaign = await untilThere(keys, name, signal)
-  const differs = difference(code, campaign.code)
+  const differs = difference(fingerprintOf(loaded), campaign.code)
   if (differs !== undefined) throw new UsageError(`the campaign "${name}" cannot be joined: ${differs}`)
   print(`${paint.dim('joined')}   ${name}: ${count(campaign.shares, 'share')}, seed ${campaign.hunt.seed}`)
-  const judge = judgeFor(campaign, platform)
+  const judge = judgeFor(campaign, platform, loaded)
   await using worker = work(connection, campaign, { name, threads: Math.max(1, threads), judge, signal })
-  while (!signal.aborted && (await keys.has(campaign))) await rest(signal)
+  while (!signal.aborted && !worker.unfit() && (await keys.has(campaign))) await rest(signal)
   const { shares, runs } = await worker.giveUp() // nobody waits for what is under way
   print(`${paint.dim('done')}     ${count(shares, 'share')}, ${count(runs, 'schedule')}`)
+  const unfit = worker.unfit()
+  if (unfit) throw unfit
   return signal.aborted ? EXIT.interrupted : EXIT.holds
 }
 

@@ -71,7 +71,7 @@ export async function huntCommand(options: HuntCommandOptions, command?: Command
     throw new UsageError(`--${options.join ? 'join' : 'campaign'}: expected --queue too, the address of a Redis server`)
   }
   const campaign = queue === undefined ? undefined : await import('./campaign.ts')
-  if (campaign && queue !== undefined && options.join) return campaign.joinCommand({ ...options, queue })
+  if (campaign && queue !== undefined && options.join) return campaign.joinCommand({ ...options, queue }, isTyped)
   const unknown = noSuchPromise(invariant, await ownPromises())
   if (unknown !== undefined) throw new UsageError(unknown)
   const without = options.without && kindsNamed(options.without)

@@ -48,13 +48,14 @@ export function printHunt(
   }
   if (ended === 'quiet') print(`${paint.dim('ended')}    ${whyQuiet(quiet)}`)
   const asked = cutShortOf(job, ended, tally)
-  if (asked !== undefined) {
-    print(`${paint.yellow('ended')}    its time was up before ${count(asked, 'schedule')}: --seconds gives it more`)
-  }
+  if (asked !== undefined) printCutShort(asked)
   if (ended === 'harness-fault' && outcome.kind === 'found') {
     print(`${paint.magenta('ended')}    the harness failed in the run after these`)
   }
 }
+
+export const printCutShort = (asked: number): void =>
+  print(`${paint.yellow('ended')}    its time was up before ${count(asked, 'schedule')}: --seconds gives it more`)
 
 /** The same of several hunts that were joined. */
 export function printJoined(result: RunResult, hunts: number, own: OwnPromises): void {
