@@ -5,6 +5,7 @@
 import { Argument, Command, CommanderError, InvalidArgumentError, Option } from 'commander'
 import { ASKED, completionOf, type Shell, SHELLS } from './completion/scripts.ts'
 import { EXIT, explain, type ExitCode } from './exit.ts'
+import { tellOfRepeats } from './given-twice.ts'
 import { Interrupted } from './interrupt.ts'
 import { paint, print, warn } from './terminal.ts'
 import { version } from './version.ts'
@@ -65,6 +66,9 @@ async function build(
     .showHelpAfterError('(--help says more)')
     .addHelpText('after', '\nExit codes: 0 holds, 1 violated, 2 usage, 3 harness fault, 4 undecided, 130 interrupted.')
     .exitOverride()
+    .hook('preSubcommand', (_, command) =>
+      tellOfRepeats(command, (line) => warn(`${paint.yellow('left out')} ${line}`)),
+    )
   const ending =
     <Given extends unknown[]>(command: Action<Given>) =>
     async (...given: Given): Promise<void> =>

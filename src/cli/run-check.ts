@@ -1,6 +1,7 @@
 // Runs a command of the user's that ends with 0 while all is well.
 
 import { spawn } from 'node:child_process'
+import { InvalidArgumentError } from 'commander'
 
 export interface Checked {
   /** `late`: it was stopped, whatever it would have said. */
@@ -17,6 +18,16 @@ const OUTPUT_WITHIN_MS = 100
 
 export const hasPassed = ({ ended }: Checked): boolean =>
   typeof ended === 'object' && 'code' in ended && ended.code === 0
+
+/**
+ * Reads `--check`. One that is lost, as to a variable that is not set, would let everything pass.
+ * @throws InvalidArgumentError
+ */
+export function oneCheck(command: string, before?: string): string {
+  if (command.trim() === '') throw new InvalidArgumentError('--check is empty, and nothing would ever fail')
+  if (before !== undefined) throw new InvalidArgumentError("there is one already, expected --check 'this && that'")
+  return command
+}
 
 /** @param command for the system's shell */
 export function runCheck(command: string, withinMs: number, signal: AbortSignal): Promise<Checked> {

@@ -15,6 +15,7 @@ import { findRunning } from '../../worlds/docker/containers/running.ts'
 import { findEngine } from '../../worlds/docker/engine/find-engine.ts'
 import type { ImageProgress } from '../../worlds/docker/images/recipe.ts'
 import { checkOf } from '../chaos/check.ts'
+import { oneCheck } from '../run-check.ts'
 import { liveClock } from '../containers/live-clock.ts'
 import { EXIT, type ExitCode, UsageError } from '../exit.ts'
 import { Interrupt } from '../interrupt.ts'
@@ -53,6 +54,7 @@ export function chaosOptions(command: Command, { some, positive, whole }: Number
     .option(
       '--check <command>',
       'ends with 0 while all is well: nothing begins unless it does, and all stops once it does not',
+      oneCheck,
     )
     .option('--grace <seconds>', 'the check may fail for so long', positive, 0)
     .option('--seed <number>', 'where every draw begins', whole)
@@ -68,7 +70,6 @@ export async function chaosCommand(names: readonly string[], options: ChaosOptio
   if (names.length + labels.length === 0) throw new UsageError('name the containers, or a label of theirs with --label')
   const bad = [...names, ...labels].find((text) => /^\s*(?:=|$)/.test(text))
   if (bad !== undefined) throw new UsageError(`"${bad}" names no container and no label`)
-  if (check?.trim() === '') throw new UsageError('--check is empty, and nothing would ever fail')
   const kinds = readKinds(options.fault)
   if (typeof kinds === 'string') throw new UsageError(kinds)
   const engine = await findEngine()

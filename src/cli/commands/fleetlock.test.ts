@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals'
-import { InvalidArgumentError } from 'commander'
-import { addGroup, airlockRuleOf, withDefault } from './fleetlock.ts'
+import { Command, InvalidArgumentError } from 'commander'
+import { addGroup, airlockRuleOf, fleetlockOptions, withDefault } from './fleetlock.ts'
 import { listenOf } from './serving.ts'
 
 describe('seatrial fleetlock', () => {
@@ -46,4 +46,18 @@ describe('seatrial fleetlock', () => {
   test('a group is given once', () => {
     expect(() => addGroup('a=2', addGroup('a=1'))).toThrow('the group a is given twice')
   })
+})
+
+test.each([
+  [[''], 'is empty'],
+  [[' '], 'is empty'],
+  [['false', 'true'], 'there is one already'],
+])('--check %j would hold nothing back, and is refused', (checks, why) => {
+  const command = fleetlockOptions(new Command().exitOverride().configureOutput({ writeErr: () => {} }))
+  expect(() =>
+    command.parse(
+      checks.flatMap((check) => ['--check', check]),
+      { from: 'user' },
+    ),
+  ).toThrow(why)
 })

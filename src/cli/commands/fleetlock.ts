@@ -6,6 +6,7 @@ import type { AirlockRule } from '../../locksmith/fleetlock/airlock.ts'
 import { isGroupName } from '../../locksmith/fleetlock/protocol.ts'
 import type { FleetLockConfig, FleetLockGroup } from '../../locksmith/fleetlock/server.ts'
 import { EXIT, type ExitCode, UsageError } from '../exit.ts'
+import { oneCheck } from '../run-check.ts'
 import { print, warn } from '../terminal.ts'
 import { fromEnvironment } from './etcd-flags.ts'
 import { givenBackLine, openedLine } from './fleetlock-words.ts'
@@ -32,6 +33,7 @@ export const fleetlockOptions = (command: Command): Command =>
     .option(
       '--check <command>',
       'grant slots only while this command ends with 0: no alert, no job that must not be disturbed',
+      oneCheck,
     )
     .addOption(
       fromEnvironment(
