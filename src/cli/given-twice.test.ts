@@ -9,7 +9,7 @@ test.each([
 ])('%s', (typed, told) => {
   const command = new Command()
     .option('--one <value>')
-    .option('--many <value>', '', (value, others: string[] = []) => [...others, value])
+    .option('--many <value>', '', (value, others?: string[]) => [...(others ?? []), value])
     .option('--flag')
   const lines: string[] = []
   tellOfRepeats(command, (line) => lines.push(line))
