@@ -201,3 +201,11 @@ describe('the headline', () => {
     )
   })
 })
+
+test('a find is told by the promise that it was made small for, whichever others break', () => {
+  const broken = (says: string) => ({ kind: 'violated', violation: { says, at: 0, events: [] } }) as const
+  const judgement = judgementOf({ 'etcd-quorum': broken('By the way.'), 'locks-drain': broken('Sought.') }, 'violated')
+  const run = { ...violatedSample(), judgement }
+  expect(headline(run)).toBe('By the way.')
+  expect(headline({ ...run, origin: { seed: 1, run: 1, invariant: 'locks-drain' } })).toBe('Sought.')
+})

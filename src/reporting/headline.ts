@@ -38,8 +38,10 @@ export function headline(result: RunResult): string {
   }
 }
 
-function violated({ judgement }: RunResult): string {
-  for (const { verdict } of judgement.invariants) if (verdict.kind === 'violated') return verdict.violation.says
+/** Of a find the promise that it was made small for: on the few machines that are left others may break by the way. */
+function violated({ judgement: { invariants }, origin }: RunResult): string {
+  const sought = invariants.filter(({ id }) => id === origin?.invariant)
+  for (const { verdict } of [...sought, ...invariants]) if (verdict.kind === 'violated') return verdict.violation.says
   return 'A promise broke, but the judgement does not say which.'
 }
 
