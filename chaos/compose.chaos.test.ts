@@ -10,7 +10,7 @@ import type { Project } from '../src/containers/compose/project.ts'
 import { startServices, type Services } from '../src/worlds/docker/containers/services.ts'
 import { type Engine, findEngine } from '../src/worlds/docker/engine/find-engine.ts'
 import { ensureImages } from '../src/worlds/docker/images/ensure-images.ts'
-import { left } from './left-behind.ts'
+import { left, until } from './left-behind.ts'
 
 const BUILT = 'seatrial-test/web'
 
@@ -107,3 +107,29 @@ services:
   )
   expect(await left(process.pid)).toBe(0)
 }, 60_000)
+
+test('a service that has ended with an error is down; one that has done its work, or is started again, is not', async () => {
+  const ending = (code: number) =>
+    `command: ["console.log('ready'); process.on('SIGUSR2', () => process.exit(${code})); setInterval(() => {}, 1000)"]`
+  const text = `
+x-node: &node { image: "\${IMAGE}", entrypoint: [node, -e], init: true, stop_grace_period: 0s }
+services:
+  fails: { <<: *node, ${ending(7)} }
+  done: { <<: *node, ${ending(0)} }
+  again: { <<: *node, restart: always, ${ending(7)} }
+`
+  await using services = await startServices(engine, await project(text), { commandsIn })
+  for (const { service, id } of services.targets) {
+    await until(async () => (await services.logOf(service, 1)) === 'ready', 60_000)
+    const container = engine.docker.getContainer(id)
+    const kill = await container.exec({ Cmd: ['/usr/local/bin/node', '-e', "process.kill(1, 'SIGUSR2')"] })
+    await kill.start({ Detach: true })
+    await until(
+      async () => container.inspect().then(({ State, RestartCount }) => !State.Running || RestartCount > 0),
+      60_000,
+    )
+  }
+  expect(await services.down(new AbortController().signal)).toEqual([
+    { service: 'fails', how: 'ended with 7', output: 'ready' },
+  ])
+})

@@ -74,11 +74,22 @@ export interface CommandRunner {
   readAssertions(): Promise<readonly string[]>
 }
 
+/** A service that has ended with an error, and stays away. */
+export interface Down {
+  readonly service: string
+  /** `ended with 3` */
+  readonly how: string
+  /** The end of what it printed. */
+  readonly output: string
+}
+
 /** The services of a compose file, running. They and all that was made for them go when it is disposed of. */
 export interface RunningServices extends AsyncDisposable {
   readonly targets: readonly Target[]
   /** The end of what a service printed, for whoever reads why a promise broke. */
   logOf(service: string, lines: number): Promise<string>
+  /** Those of the targets that are down. One that the engine is starting again is waited for. */
+  down(signal: AbortSignal): Promise<readonly Down[]>
   /** The commands in this folder of this service's container. */
   commandsIn(service: string, folder: string): CommandRunner
 }

@@ -105,6 +105,7 @@ export async function openServices(
         services: services.targets.map((target) => target.service),
         hands,
         runner,
+        down: (signal) => services.down(signal),
         logOf: (name) => services.logOf(name, LOG_LINES),
         [Symbol.asyncDispose]: () => kept.disposeAsync(),
       }

@@ -1,7 +1,7 @@
 // One trial of containers: the services start, the workload runs while faults come and go, all is mended, and the workload
 // looks at what is left.
 
-import { CannotDo, type ContainerHands, HostCannotDo, type InForce } from '../contract.ts'
+import { CannotDo, type ContainerHands, type Down, HostCannotDo, type InForce } from '../contract.ts'
 import type { WorkloadEvent } from '../workload/events.ts'
 import { judge, type PromiseVerdict, type WorkloadJudgement } from '../workload/judge.ts'
 import { type Clock, Workload } from '../workload/workload.ts'
@@ -70,10 +70,11 @@ export async function runTrial(schedule: FaultSchedule, options: TrialOptions): 
 /** @param events those that were told */
 async function conduct(
   schedule: FaultSchedule,
-  { services, runner, hands }: Subject,
+  subject: Subject,
   events: readonly TrialEvent[],
   { clock, signal, tell }: Omit<World, 'listen'>,
 ): Promise<WorkloadJudgement> {
+  const { services, runner, hands } = subject
   const problem = misfit(schedule, services)
   if (problem !== undefined) throw new ScheduleMisfit(problem)
   const workload = await Workload.read({ runner, seed: schedule.seed, clock, tell, signal })
@@ -86,7 +87,17 @@ async function conduct(
     await workload.run(storm.over)
   }
   signal.throwIfAborted()
-  return judge(events.filter(isOfWorkload), workload.plan.endings)
+  const judgement = judge(events.filter(isOfWorkload), workload.plan.endings)
+  const down = ready ? await subject.down(signal) : []
+  const at = clock.now()
+  for (const each of down) tell({ kind: 'service.down', at, ...each })
+  return { ...judgement, promises: [...judgement.promises, ...down.map((each) => staysAway(each, at))] }
+}
+
+/** No command may have asked it. */
+function staysAway({ service, how }: Down, at: number): PromiseVerdict {
+  const id = `service: ${service}`
+  return { id, says: `${service} runs in the end`, verdict: 'violated', cases: 1, at, why: how, fingerprint: id }
 }
 
 /** The first, where tidying up has failed too. */
@@ -94,7 +105,7 @@ const reasonOf = (error: unknown): string =>
   error instanceof SuppressedError ? reasonOf(error.suppressed) : error instanceof Error ? error.message : String(error)
 
 const isOfWorkload = (event: TrialEvent): event is WorkloadEvent =>
-  event.kind !== 'phase' && !event.kind.startsWith('fault.')
+  event.kind !== 'phase' && event.kind !== 'service.down' && !event.kind.startsWith('fault.')
 
 function sinceNow(clock: Clock): Clock {
   const began = clock.now()

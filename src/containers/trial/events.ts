@@ -1,6 +1,7 @@
 // What is written down of a trial of containers, in the order in which it was seen. `at` counts, in ms, from when the services were
 // up; the steps of a schedule count from the beginning of its storm.
 
+import type { Down } from '../contract.ts'
 import type { WorkloadEvent } from '../workload/events.ts'
 
 /** The workload makes the services ready; faults come and go; all is mended, and the workload looks at what is left. */
@@ -9,6 +10,8 @@ export type Phase = 'prepare' | 'storm' | 'calm'
 export type TrialEvent =
   | WorkloadEvent
   | { readonly at: number; readonly kind: 'phase'; readonly phase: Phase }
+  /** Seen at the end of the run. */
+  | ({ readonly at: number; readonly kind: 'service.down' } & Down)
   /** `step` counts from 1, in the schedule's order. */
   | { readonly at: number; readonly kind: 'fault.started'; readonly step: number; readonly seen: string }
   | { readonly at: number; readonly kind: 'fault.ended'; readonly step: number; readonly seen: string }

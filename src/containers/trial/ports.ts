@@ -1,9 +1,9 @@
 // What a trial of containers needs of the world around it. Tests give it a world in which seconds cost nothing.
 
-import type { CommandRunner, ContainerHands } from '../contract.ts'
+import type { CommandRunner, ContainerHands, RunningServices } from '../contract.ts'
 
 /** Services that were started for one run. All that was made for them goes when they are disposed of. */
-export interface Subject extends AsyncDisposable {
+export interface Subject extends AsyncDisposable, Pick<RunningServices, 'down'> {
   readonly services: readonly string[]
   readonly hands: ContainerHands
   /** The workload's commands. */

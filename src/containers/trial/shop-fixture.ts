@@ -69,6 +69,7 @@ export function shop({
           },
           readAssertions: () => Promise.resolve([]),
         },
+        down: () => Promise.resolve([]),
         logOf: (service) => Promise.resolve(`log of ${service}`),
         [Symbol.asyncDispose]: () => {
           counts.running--

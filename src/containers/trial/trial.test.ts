@@ -45,6 +45,14 @@ describe('one trial', () => {
     expect(await broken([cut], shop({ refuses: ['cut'] }))).toEqual([])
   })
 
+  test('a service that stays away breaks a promise, though no command has missed it', async () => {
+    const world = shop()
+    const down = () => Promise.resolve([{ service: 'c', how: 'ended with 7', output: 'stale lock file' }])
+    const trial = await play([], world, { start: async (signal) => ({ ...(await world.start(signal)), down }) })
+    expect(brokenIn(trial)).toMatchObject([{ id: 'service: c', why: 'ended with 7' }])
+    expect(trial.events.at(-1)).toMatchObject({ kind: 'service.down', output: 'stale lock file' })
+  })
+
   test('what cannot be set up is not put on trial', async () => {
     const { judgement, events } = await play([cut], shop({ firstFails: true }))
     expect(judgement.unready).toBe('first_open ended with code 1: no such table')

@@ -143,3 +143,9 @@ describe('how commands end', () => {
     )
   })
 })
+
+test('a last check that was not drawn is listed as not tried', () =>
+  expect(judge([ended('finally_a', 0)], ['finally_a', 'finally_b']).promises).toMatchObject([
+    { id: 'exit: finally_a', verdict: 'held' },
+    { id: 'exit: finally_b', verdict: 'not-tried' },
+  ]))

@@ -54,7 +54,11 @@ export function judge(events: readonly WorkloadEvent[], endings: readonly string
   return {
     ...(failed ? { unready: `${failed.command} ${howItEnded(failed)}` } : {}),
     ...(unchecked !== undefined && { unchecked }),
-    promises: [...promises, ...others.map(([command, of]) => judgeCommand(command, of.filter(isEnded)))],
+    promises: [
+      ...promises,
+      ...others.map(([command, of]) => judgeCommand(command, of.filter(isEnded))),
+      ...(failed || unchecked !== undefined ? [] : endings.filter((command) => !commands.has(command))).map(notDrawn),
+    ],
     goals,
   }
 }
@@ -78,10 +82,17 @@ export function goalsOf(runs: Iterable<Pick<WorkloadJudgement, 'goals'>>): reado
   return [...goals.values()]
 }
 
+const endsWell = (command: string) => ({ id: `exit: ${command}`, says: `${command} ends with code 0` })
+
+const notDrawn = (command: string): PromiseVerdict => ({
+  ...endsWell(command),
+  ...{ verdict: 'not-tried', cases: 0, why: 'another command ended this run: the seed chooses which' },
+})
+
 /** Any command that ends by itself promises to end well: faults are no excuse, since it is to expect them. */
 function judgeCommand(command: string, ended: readonly CommandEnded[]): PromiseVerdict {
   const judged = ended.filter((end) => end.code !== undefined || isStuck(end))
-  const so = { id: `exit: ${command}`, says: `${command} ends with code 0`, cases: judged.length }
+  const so = { ...endsWell(command), cases: judged.length }
   const broken = judged.find(({ code }) => code !== 0)
   if (broken) {
     const { at, code, output } = broken

@@ -5,6 +5,9 @@ import { ofOneTemplate, readTemplate } from './template.ts'
 test('a folder without anything to run is told why, with the name that was meant', () => {
   expect(readTemplate(['helper_a', 'serial_driver_b', 'first_c']).serial).toEqual(['serial_driver_b'])
   expect(() => readTemplate(['main/anytime_a', 'main/Eventually-b'])).toThrow('never runs: call it eventually_b')
+  expect(() => readTemplate(['anytime_a', 'eventualy_b'])).toThrow('never runs: call it eventually_b')
+  expect(() => readTemplate(['anytime_a', 'paralel_driver_b'])).toThrow('never runs: call it parallel_driver_b')
+  expect(readTemplate(['anytime_a', 'serial_port', 'list_all', 'first']).anytime).toHaveLength(1)
   expect(() => readTemplate([])).toThrow('it has no executables')
   expect(() => readTemplate(['first_a'])).toThrow('it has only first_a')
   expect(() => readTemplate(['Parallel-Driver-a.sh'])).toThrow(

@@ -1,6 +1,7 @@
 // A test template: a folder of executables whose names say when each may run, by the naming of Antithesis.
 // https://antithesis.com/docs/test_templates/test_composer_reference/
 
+import { closestName } from '../../machine/meant.ts'
 import { RandomStream } from '../../runtime/random.ts'
 
 /** Longer prefixes do not begin with shorter ones, so the order does not matter. */
@@ -55,12 +56,16 @@ export function readTemplate(names: readonly string[]): Template {
 /** Where a file never runs, and was meant to: a check that is passed over would make a run green. */
 function slipIn(path: string): string | undefined {
   const name = path.slice(path.lastIndexOf('/') + 1)
-  const plain = name.toLowerCase().replaceAll(/[-\s.]/g, '_')
-  const meant = kindOf(name) ? undefined : KINDS.find((kind) => plain.startsWith(PREFIXES[kind]))
-  return (
-    meant &&
-    `${path} never runs: call it ${PREFIXES[meant]}${name.slice(PREFIXES[meant].length)}, or ${HELPER}… if it is not to`
-  )
+  if (kindOf(name)) return undefined
+  const words = name.toLowerCase().split(/[-\s._]/)
+  for (const prefix of Object.values(PREFIXES)) {
+    const meant = prefix.split('_').slice(0, -1)
+    const typed = words.slice(0, meant.length).join('_')
+    const isMeant = `${typed}_` === prefix || closestName(typed, [meant.join('_')]) !== undefined
+    if (!isMeant || words.length === meant.length) continue
+    return `${path} never runs: call it ${prefix}${name.slice(typed.length + 1)}, or ${HELPER}… if it is not to`
+  }
+  return undefined
 }
 
 /** Of several test templates in one place, each in a folder of its own, a run uses one: the seed chooses. */

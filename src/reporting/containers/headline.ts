@@ -34,9 +34,11 @@ export function containerHeadline(result: ContainerResult): string {
   }
 }
 
+const OF_A_PROGRAM = /^(?:exit|service): /
+
 /** `finally_count ended with code 1: counted 4`, and of an assertion what it says. */
 const brokenWords = ({ id, says, why = 'it broke' }: { id: string; says: string; why?: string }): string =>
-  id.startsWith('exit: ') ? `${id.slice('exit: '.length)} ${why}` : `"${says}" is broken: ${why}`
+  OF_A_PROGRAM.test(id) ? `${id.replace(OF_A_PROGRAM, '')} ${why}` : `"${says}" is broken: ${why}`
 
 function whenWords({ trial: { schedule } }: ContainerResult): string {
   const { steps } = schedule

@@ -69,6 +69,8 @@ function rowOf(event: TrialEvent, { schedule }: Trial): Omit<Row, 'at'> | undefi
       return isBad(event)
         ? { said: `"${event.assertion.message}" is not so`, ...detailsOf(event), bad: true }
         : undefined
+    case 'service.down':
+      return { said: `${event.service} is down: it ${event.how}`, detail: event.output, bad: true }
     case 'milestone':
       return { said: event.name }
     case 'fault.started':

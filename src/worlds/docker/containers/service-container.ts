@@ -2,6 +2,7 @@
 
 import { setTimeout as pause } from 'node:timers/promises'
 import type Dockerode from 'dockerode'
+import type { Down } from '../../../containers/contract.ts'
 import { oneLine } from '../engine/errors.ts'
 import { linesOf } from '../machines/container.ts'
 import { TAR_END, tarEntries } from '../updates/tar-file.ts'
@@ -20,6 +21,24 @@ const GIVE_UP_MS = 60_000
 const LOG_LINES = 20
 
 type State = 'runs' | 'done'
+
+type Inspected = Dockerode.ContainerInspectInfo['State']
+
+const hasEnded = ({ Status: status }: Inspected): boolean => status === 'exited' || status === 'dead'
+
+const howItEnded = (state: Inspected): string =>
+  state.Restarting
+    ? `ends again and again, last with ${state.ExitCode}`
+    : `ended with ${state.ExitCode}${state.OOMKilled ? ', out of memory' : ''}`
+
+/** Tells, from one look to the next, whether the same start has lasted. */
+function staying(): (state: Inspected) => boolean {
+  let [since, startedAt] = [performance.now(), '']
+  return (state) => {
+    if (state.StartedAt !== startedAt) [since, startedAt] = [performance.now(), state.StartedAt]
+    return !state.Restarting && performance.now() - since >= STAYS_MS
+  }
+}
 
 export class ServiceContainer {
   readonly copy: Copy
@@ -109,6 +128,19 @@ export class ServiceContainer {
     return this.#await(new AbortController().signal, async () => true)
   }
 
+  /** Undefined: it runs, and not only for a moment between two ends; or it has done its work. */
+  async down(signal: AbortSignal): Promise<Down | undefined> {
+    const stays = staying()
+    const giveUpAt = performance.now() + GIVE_UP_MS
+    for (; ; await pause(EVERY_MS, undefined, { signal })) {
+      const { State: state } = await this.container.inspect()
+      if (hasEnded(state) ? state.ExitCode === 0 : stays(state)) return undefined
+      if (hasEnded(state) || (state.Restarting && performance.now() > giveUpAt)) {
+        return { service: this.copy.name, how: howItEnded(state), output: await this.log(LOG_LINES) }
+      }
+    }
+  }
+
   async log(lines: number): Promise<string> {
     const { Config: config } = await this.container.inspect()
     const written = await this.container.logs({ stdout: true, stderr: true, tail: lines })
@@ -136,11 +168,8 @@ export class ServiceContainer {
   async #becomesReady(signal: AbortSignal): Promise<State> {
     const probe = await this.#probe()
     if (probe) return this.#await(signal, (state) => probe.isWell(state))
-    let [since, startedAt] = [performance.now(), '']
-    return this.#await(signal, async (state) => {
-      if (state.StartedAt !== startedAt) [since, startedAt] = [performance.now(), state.StartedAt]
-      return !state.Restarting && performance.now() - since >= STAYS_MS
-    })
+    const stays = staying()
+    return this.#await(signal, async (state) => stays(state))
   }
 
   async #probe(): Promise<HealthProbe | undefined> {
@@ -151,16 +180,16 @@ export class ServiceContainer {
   /** @returns whether it runs, or has ended with 0 */
   async #await(
     signal: AbortSignal,
-    isSo: (state: Dockerode.ContainerInspectInfo['State']) => Promise<boolean>,
+    isSo: (state: Inspected) => Promise<boolean>,
     giveUpMs = GIVE_UP_MS,
   ): Promise<State> {
     const begun = performance.now()
     for (;;) {
       signal.throwIfAborted()
       const { State: state } = await this.container.inspect()
-      if (state.Status === 'exited' || state.Status === 'dead') {
+      if (hasEnded(state)) {
         if (state.ExitCode === 0) return 'done'
-        throw await this.#withLog(`ended with ${state.ExitCode}${state.OOMKilled ? ', out of memory' : ''}`)
+        throw await this.#withLog(howItEnded(state))
       }
       if (state.Health?.Status === 'unhealthy') {
         const said = state.Health.Log?.at(-1)?.Output.trim()
@@ -168,7 +197,7 @@ export class ServiceContainer {
       }
       if (await isSo(state)) return 'runs'
       if (state.Restarting && performance.now() - begun > giveUpMs) {
-        throw await this.#withLog(`ends again and again, last with ${state.ExitCode}`)
+        throw await this.#withLog(howItEnded(state))
       }
       await pause(EVERY_MS, undefined, { signal })
     }

@@ -146,6 +146,7 @@ async function startAll(
         ...{ host: run.portHost.host, hostPort },
       })),
     ),
+    down: async (until) => (await Promise.all(running.map((each) => each.down(until)))).flatMap((one) => one ?? []),
     logOf: (name, lines) => find(name).log(lines),
     commandsIn: (name, folder) => {
       const { container } = find(name)
