@@ -30,7 +30,13 @@ const WRITTEN = listOf(z.object({ path: TEXT, content: z.instanceof(Uint8Array).
 const UNITS = z
   .object({
     units: listOf(
-      z.object({ name: TEXT, dropins: listOf(DROP_IN), 'drop-ins': listOf(DROP_IN), drop_ins: listOf(DROP_IN) }),
+      z.object({
+        name: TEXT,
+        mask: z.boolean().catch(false),
+        dropins: listOf(DROP_IN),
+        'drop-ins': listOf(DROP_IN),
+        drop_ins: listOf(DROP_IN),
+      }),
     ),
   })
   .catch({ units: [] })
@@ -108,8 +114,22 @@ export function embeddedIn(text: string): readonly ConfFile[] | undefined {
       }),
     ),
   )
-  return [...stored, ...written, ...dropIns, ...filesOfFields(text, document, lines)]
+  const masks = (['systemd', 'coreos'] as const).flatMap((section) =>
+    config[section].units.flatMap(({ name = '', mask }, index) => {
+      const same = mask ? MASKED.get(name) : undefined
+      return same === undefined
+        ? []
+        : [{ name: `the mask of ${name} (as a setting)`, text: placed(same, section, 'units', index, 'mask') }]
+    }),
+  )
+  return [...stored, ...written, ...dropIns, ...filesOfFields(text, document, lines), ...masks]
 }
+
+/** A daemon that is masked never runs, whatever its files say. That comes to the same as this, in the last of them. */
+const MASKED = new Map([
+  ['locksmithd.service', 'REBOOT_STRATEGY=off\n'],
+  ['update-engine.service', 'SERVER=disabled\n'],
+])
 
 /** Of Butane and Ignition, and of cloud-config. */
 const DROP_IN_FIELDS = [

@@ -64,6 +64,15 @@ test('several files are laid over each other, as the daemons do', async () => {
   expect(machine?.channel).toBeUndefined()
 })
 
+test('a daemon that is masked does nothing, whatever its files say', async () => {
+  const text = `#cloud-config
+coreos:
+  update: { group: beta, reboot-strategy: etcd-lock }
+  units: [{ name: locksmithd.service, mask: true }, { name: update-engine.service, mask: true }]`
+  const machine = await machineOf('node.yaml', [text])
+  expect([machine?.strategy, machine?.channel]).toEqual(['off', undefined])
+})
+
 test('of two files that set the same the later one counts', async () => {
   const texts = ['GROUP=stable\nREBOOT_STRATEGY=etcd-lock\n', 'GROUP=beta\nREBOOT_STRATEGY=reboot\n']
   expect(await machineOf('update.conf', texts)).toMatchObject({ channel: 'beta', strategy: 'reboot' })
