@@ -23,15 +23,9 @@ export function startsAs(file: string, kind: string): boolean {
 
 /** The schedules in a run's directory: the one that was run, and the one that a hunt had drawn. */
 export const SCHEDULES: readonly string[] = ['schedule.json', 'drawn.json']
-const OF_A_CLUSTER = [
-  ...SCHEDULES,
-  'history.jsonl',
-  'result.json',
-  'report.html',
-  'report.md',
-  'junit.xml',
-  'summary.txt',
-]
+/** What a run has recorded, and reports are made from. Each says by itself what was played. */
+export const RECORD: ReadonlySet<string> = new Set([...SCHEDULES, 'history.jsonl', 'result.json'])
+const OF_A_CLUSTER = [...RECORD, 'report.html', 'report.md', 'junit.xml', 'summary.txt']
 const OF_SERVICES = ['schedule.json', 'result.json', 'report.html', 'summary.txt', 'services.log']
 /** All that a run of any kind may write. */
 export const OF_A_RUN: ReadonlySet<string> = new Set([...OF_A_CLUSTER, ...OF_SERVICES])

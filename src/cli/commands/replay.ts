@@ -6,7 +6,7 @@ import { violatedBy } from '../../harness/judge.ts'
 import type { Judgement } from '../../invariants/verdict.ts'
 import type { RunResult } from '../../reporting/result.ts'
 import type { ExitCode } from '../exit.ts'
-import { runAt, SCHEDULES, startsAs } from '../run-files.ts'
+import { RECORD, runAt, startsAs } from '../run-files.ts'
 import { ownPromises } from '../own-promises.ts'
 import { statOf } from '../read-text.ts'
 import { show } from '../show.ts'
@@ -17,12 +17,9 @@ import { runCommand, runSchedule, type RunOptions } from './run.ts'
 
 export type ReplayOptions = Partial<RunOptions>
 
-/** Each of these says by itself what is to be played. */
-const PLAYABLE = new Set([...SCHEDULES, 'history.jsonl', 'result.json'])
-
 /** @param given a run's directory or a file in it, or a schedule */
 export async function replayCommand(given: string, options: ReplayOptions): Promise<ExitCode> {
-  const path = PLAYABLE.has(basename(given)) ? given : runAt(given)
+  const path = RECORD.has(basename(given)) ? given : runAt(given)
   const isDirectory = statOf(path)?.isDirectory() === true
   const stored = isDirectory ? join(path, 'result.json') : path
   if (startsAs(stored, 'container-result')) {
@@ -30,7 +27,7 @@ export async function replayCommand(given: string, options: ReplayOptions): Prom
   }
   const before = await readRun(path)
   // whichever file of a run is named, its result says what broke
-  const beside = PLAYABLE.has(basename(path)) ? join(dirname(path), 'result.json') : stored
+  const beside = RECORD.has(basename(path)) ? join(dirname(path), 'result.json') : stored
   refuseWithoutItsPromises(beside, await ownPromises())
   const about = before ?? (await platformBeside(path))
   const platform = options.platform ?? (about && (await platformOf(path, about)))

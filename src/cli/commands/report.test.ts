@@ -1,7 +1,10 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { expect, test } from '@jest/globals'
 import { Command } from 'commander'
 import { formats } from '../../reporting/formats/index.ts'
-import { reportOptions } from './report.ts'
+import { reportCommand, reportOptions } from './report.ts'
 
 test('the help lists every format, with what it is for', () => {
   let help = ''
@@ -9,4 +12,11 @@ test('the help lists every format, with what it is for', () => {
   command.outputHelp()
   const listed = help.split('\n').map((line) => line.trim().split(/ {2,}/))
   for (const { id, about } of formats) expect(listed).toContainEqual([id, about])
+})
+
+test('a report is not written over what a run has recorded', async () => {
+  const run = mkdtempSync(join(tmpdir(), 'seatrial-report-'))
+  writeFileSync(join(run, 'history.jsonl'), '{"seatrial":"history"')
+  const written = reportCommand(run, { format: 'markdown', out: join(run, 'result.json') })
+  await expect(written.finally(() => rmSync(run, { recursive: true }))).rejects.toThrow('is what a run has recorded')
 })
