@@ -109,6 +109,10 @@ describe('a machine is at rest', () => {
     const nothing = checked({ track: 'alpha' })
     expect(atRest(told, runs('1.0.0'), begins, nothing)).toBe(false)
     expect(atRest(told, runs('2.0.0'), begins, nothing)).toBe(true)
+    const denied = checked({ track: 'alpha', result: 'denied', why: 'error-updatesDisabled' })
+    expect(atRest(told, runs('1.0.0'), begins, denied)).toBe(false)
+    const given = checked({ machine: 'm1', track: 'alpha', result: 'update', version: '2.0.0' })
+    expect(atRest(told, runs('1.0.0'), given, begins, denied)).toBe(true)
     const fellBack: Fact = { kind: 'update.rolled-back', machine: 'm0', version: '2.0.0' }
     expect(atRest(told, runs('1.0.0'), fellBack, begins, nothing)).toBe(true)
   })

@@ -37,6 +37,8 @@ export class UpdateQuiescence {
   readonly #complete = new Set<string>()
   readonly #done = new Map<MachineId, Set<string>>()
   readonly #told = new ToldReleases()
+  /** The versions that some machine was given. */
+  readonly #given = new Set<string | undefined>()
   readonly #refusals: Refusals
   /** Machines that are given a release that they will never have. */
   readonly #inVain = new Set<MachineId>()
@@ -94,6 +96,7 @@ export class UpdateQuiescence {
         this.#inVain.clear()
         break
       case 'update.checked':
+        if (event.result === 'update') this.#given.add(event.version)
         if (this.#isHopeless(event)) this.#inVain.add(event.machine)
         else this.#inVain.delete(event.machine)
         // Of the next check it is known that it begins after this one.
@@ -153,8 +156,12 @@ export class UpdateQuiescence {
         const due = this.#told.dueTo(machine, track)
         return due === undefined || this.#doneOf(machine).has(due)
       }
-      case 'denied':
+      case 'denied': {
+        // somebody else's server may stop a rollout that goes wrong, but none that has not begun
+        const due = this.#told.dueTo(machine, track)
+        if (due !== undefined && !this.#given.has(due)) return false
         return FINAL.has(why) && !(why === DISABLED && this.#tracksWithHours.has(track))
+      }
       case 'update':
         return version !== undefined && this.#doneOf(machine).has(version) // installed already, or never again
       case 'invalid':
