@@ -1,5 +1,9 @@
+import { writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
 import { describe, expect, test } from '@jest/globals'
-import { relativeImports } from './platform-files.ts'
+import { reference } from '../../../machine/reference.ts'
+import { temporaryFolder } from '../images/tools.ts'
+import { platformFiles, relativeImports } from './platform-files.ts'
 
 describe('what a platform module needs beside it', () => {
   test('relative imports and re-exports are found, in every form', () => {
@@ -22,6 +26,13 @@ describe('what a platform module needs beside it', () => {
       './f.ts',
       '../../g.ts',
     ])
+  })
+
+  test('an import that is commented out may name a file that is gone', async () => {
+    await using folder = await temporaryFolder()
+    const module = join(folder.path, 'mine.mjs')
+    await writeFile(module, "// import './old.mjs'\nexport default { name: 'mine' }")
+    expect((await platformFiles({ ...reference, name: 'mine' }, module, reference.name))?.files).toHaveLength(1)
   })
 
   test('packages are not files', () => {

@@ -1,6 +1,7 @@
 // Collects the files of a platform's module for the machines. A function cannot be passed into a container, so the module is copied
 // there as text, with every file that it imports by a relative path and that the machine's image does not have.
 
+import { existsSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { dirname, join, relative, resolve, sep } from 'node:path'
 import { pathToFileURL } from 'node:url'
@@ -51,7 +52,8 @@ async function closure(module: string): Promise<readonly PlatformFile[]> {
   const files = new Map<string, PlatformFile>()
   const open = [module]
   for (let next = open.pop(); next !== undefined; next = open.pop()) {
-    if (files.has(next) || isInImage(next)) continue
+    // the module has loaded here, so what is not there stands in a comment or a text
+    if (files.has(next) || isInImage(next) || !existsSync(next)) continue
     const content = await readFile(next, 'utf8')
     files.set(next, { path: pathInImage(next), content })
     open.push(...relativeImports(content).map((specifier) => resolve(dirname(next as string), specifier)))
