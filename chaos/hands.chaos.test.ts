@@ -66,6 +66,7 @@ test.each([
     /^no answer from b to a .*, [1-9]\d* packets? dropped$/,
     /^b answers a/,
   ],
+  [fault({ do: 'lose-packets', share: 1 }), /^(\d+) of \1 pings from a to its gateway lost$/, /^its gateway answers a/],
   [fault({ do: 'lose-packets', share: 0.4 }), /^\d+ of 50 pings from a to its gateway lost$/, /^its gateway answers a/],
   [fault({ do: 'narrow', kbits: 256 }), /^a sends 256 kbit\/s: packets had to wait \d+ times$/, /^its gateway answers/],
   [fault({ do: 'fill-disk', path: '/data' }), /^no room at a:\/data: No space left on device$/, /^room again at a:/],

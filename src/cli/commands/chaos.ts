@@ -56,7 +56,7 @@ export function chaosOptions(command: Command, { some, positive, whole }: Number
       'ends with 0 while all is well: nothing begins unless it does, and all stops once it does not',
       oneCheck,
     )
-    .option('--grace <seconds>', 'the check may fail for so long', positive, 0)
+    .option('--grace <seconds>', 'the check may fail for so long', (text) => (text === '0' ? 0 : positive(text)), 0)
     .option('--seed <number>', 'where every draw begins', whole)
     .option('--dry-run', 'show the containers and the plan, and do nothing')
     .addHelpText(
@@ -84,7 +84,11 @@ export async function chaosCommand(names: readonly string[], options: ChaosOptio
   const stranger = peers.find((peer) => !targets.some(({ service }) => service === peer))
   if (stranger !== undefined)
     throw new UsageError(`cut:${stranger}: that is none of the containers that you have named`)
-  if (plan.length === 0) throw new UsageError('no fault fits in: --seconds is shorter than --each')
+  if (plan.length === 0) {
+    const why =
+      options.seconds < options.each ? '--seconds is shorter than --each' : 'no container can be cut from itself'
+    throw new UsageError(`no fault fits in: ${why}`)
+  }
   announce(targets, plan, { ...options, seed })
   const width = Math.max(...targets.map(({ service }) => service.length))
   if (options.dryRun === true) {

@@ -74,8 +74,10 @@ function rulesOf(drops: readonly Drop[], way: 'to' | 'from', verdict: string): r
   return drops.flatMap((drop) => {
     const end = `counter name "${counterOf(drop.id)}" ${verdict}`
     const any = 'meta protocol { ip, ip6 }' // the addresses of devices are still found, so that all is as before at the end
-    if (drop.kind === 'lose')
-      return [`${any} numgen random mod ${MILLION} < ${Math.round(drop.share * MILLION)} ${end}`]
+    if (drop.kind === 'lose') {
+      const lost = Math.round(drop.share * MILLION) // nft compares with no number that cannot be drawn
+      return [lost < MILLION ? `${any} numgen random mod ${MILLION} < ${lost} ${end}` : `${any} ${end}`]
+    }
     if (drop.direction !== 'both' && drop.direction !== way) return []
     if (drop.peer === undefined) return [`${any} ${end}`]
     const side = way === 'to' ? 'daddr' : 'saddr'
