@@ -41,7 +41,11 @@ export function* administered(what: string, body: Json, tuning: Tuning): Program
   const outcome = yield* administer(what, body, 3 * tuning.callTimeoutMs)
   if (outcome.kind !== 'ok') return { outcome: outcome.kind, detail: outcome.reason }
   const { status, body: says } = outcome.value
-  const detail = typeof says === 'string' ? says : JSON.stringify(says)
+  return answeredByAdmin(status, typeof says === 'string' ? says : JSON.stringify(says))
+}
+
+/** What an answer of the update server means. */
+export function answeredByAdmin(status: number, detail: string): Answered {
   if (status >= 400 && status < 500) return { outcome: 'fail', detail, refused: true }
   return { outcome: status === 503 ? 'unknown' : status >= 400 ? 'fail' : 'ok', detail }
 }

@@ -28,9 +28,12 @@ async function machine(name: string, answers: boolean) {
   }
 }
 
-async function opened(machines: readonly { readonly url: string }[]) {
+async function opened(machines: readonly { readonly url: string }[], updates?: { readonly url: string }) {
   const orders = new Orders()
-  const addresses = { machines: machines.map(({ url }, n) => ({ id: `m${n}`, fleet: url, app: url })) }
+  const addresses = {
+    machines: machines.map(({ url }, n) => ({ id: `m${n}`, fleet: url, app: url })),
+    ...(updates && { updates: updates.url }),
+  }
   const listen = { host: '127.0.0.1', port: 0 }
   const topology = TOPOLOGIES.tripledouble as Topology
   const server = await ControlServer.open({ listen, topology, orders, ports: new UpPorts(() => addresses) })
@@ -90,6 +93,27 @@ describe('the address of a cluster that is up', () => {
     expect((await fetch(`${bench.server.url}/fleet/v1/units`)).status).toBe(203)
     const step = { when: { at: 0 }, do: 'destroy-unit', machine: 'm1', unit: 'a.service' }
     expect(played).toEqual([[step, { outcome: 'ok', detail: '203: DELETE /fleet/v1/units/a.service' }]])
+  })
+
+  test('has a change of what is offered played as a step too', async () => {
+    await using updates = await machine('updates', true)
+    await using bench = await opened([], updates)
+    const played: unknown[] = []
+    conduct(bench.orders, (step, answered) => played.push([step, answered]))
+    for (const [what, body] of [
+      ['withdraw', '{'],
+      ['catalogue', '{}'],
+      ['withdraw', '{"version":"1.1.0"}'],
+    ] as const) {
+      expect((await fetch(`${bench.server.url}/admin/${what}`, { method: 'POST', body })).status).toBe(203)
+    }
+    expect(played).toMatchObject([[{ do: 'withdraw', version: '1.1.0' }, { outcome: 'ok' }]])
+  })
+
+  test('refuses an order with a misspelt name', async () => {
+    await using bench = await opened([])
+    const answered = await order(bench.server, '{"do":"set-policy","track":"alhpa","policy":{"safeMode":true}}')
+    expect([answered.status, await answered.text()]).toEqual([400, expect.stringMatching(/did you mean .{1,2}alpha/)])
   })
 
   test('hands a slow upload to one machine alone, byte for byte', async () => {

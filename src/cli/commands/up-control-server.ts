@@ -3,14 +3,19 @@
 
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
+import type { Answered } from '../../actions/action.ts'
+import { answeredByAdmin } from '../../actions/operator.ts'
 import { answeredBy } from '../../actions/units.ts'
 import type { Orders } from '../../harness/orders.ts'
 import type { Event } from '../../history/event.ts'
 import type { Topology } from '../../machine/topology.ts'
 import { describeEvent } from '../../reporting/event-words.ts'
 import { parseOrder, ScheduleInvalid } from '../../schedule/codec.ts'
+import type { Step } from '../../schedule/schedule.ts'
+import { slipsIn } from '../../schedule/slips.ts'
 import { refusalOf } from '../../worlds/docker/http/browser-guard.ts'
 import { UsageError } from '../exit.ts'
+import { adminOrderOf } from './admin-order.ts'
 import { orderOf } from './fleet-order.ts'
 import {
   type Answer,
@@ -109,7 +114,7 @@ export class ControlServer implements AsyncDisposable {
       const fleets = machines.flatMap(({ fleet }) => fleet ?? [])
       await forward(withoutOrigin(asked), reply, fleets, url, this.#askFleet)
     } else if (/^\/(?:admin|v1\/update)(?:\/|$)/.test(pathname) && updates !== undefined) {
-      await forward(withoutOrigin(asked), reply, [updates], url)
+      await forward(withoutOrigin(asked), reply, [updates], url, this.#askUpdates)
     } else reply.writeHead(404, { 'content-type': 'text/plain; charset=utf-8' }).end(USAGE)
   }
 
@@ -121,7 +126,10 @@ export class ControlServer implements AsyncDisposable {
     }
     try {
       const { orders, topology } = this.#options
-      const step = orders.add(parseOrder(JSON.parse((await bodyOf(asked)).toString()), topology))
+      const ordered = parseOrder(JSON.parse((await bodyOf(asked)).toString()), topology)
+      const slip = slipIn(ordered, this.#options)
+      if (slip !== undefined) return refuse(reply, 400, slip)
+      const step = orders.add(ordered)
       if (step === undefined) refuse(reply, 409, 'the cluster is going down: it takes no more orders')
       else sendJson(reply, 200, await this.#outcomeOf(step).promise)
     } catch (error) {
@@ -146,14 +154,34 @@ export class ControlServer implements AsyncDisposable {
     const step = machine && orders.open ? orderOf(request, machine.id, { topology, steps: orders.steps }) : undefined
     if (!step) return sendRequest(target, asked, body)
     if (!(await fleetAnswers(target.server))) return undefined
+    return this.#asStep(step, () => sendRequest(target, asked, body), answeredBy)
+  }
+
+  /** The same for the update server. */
+  readonly #askUpdates: SendRequest = (target, asked, body) => {
+    const { orders, topology } = this.#options
+    const isOrder = orders.open && asked.method === 'POST'
+    const step = isOrder ? adminOrderOf(target.path, body.toString(), topology) : undefined
+    const send = (): Promise<Answer | undefined> => sendRequest(target, asked, body)
+    return step && slipIn(step, this.#options) === undefined
+      ? this.#asStep(step, send, (status, says) => answeredByAdmin(status, says.trim()))
+      : send()
+  }
+
+  /** Has the request sent in place of the step's own. */
+  #asStep(
+    step: Step,
+    send: () => Promise<Answer | undefined>,
+    meaning: (status: number, body: string) => Answered,
+  ): Promise<Answer | undefined> {
     const { promise, resolve } = Promise.withResolvers<Answer | undefined>()
-    const number = orders.add(step, (answered) => {
-      resolve(sendRequest(target, asked, body))
+    const number = this.#options.orders.add(step, (answered) => {
+      resolve(send())
       void promise.then((answer) =>
-        answered(answer && answer !== NOBODY_KNOWS ? answeredBy(answer.status, answer.body.toString()) : NO_ANSWER),
+        answered(answer && answer !== NOBODY_KNOWS ? meaning(answer.status, answer.body.toString()) : NO_ANSWER),
       )
     })
-    return number === undefined ? sendRequest(target, asked, body) : promise
+    return number === undefined ? send() : promise
   }
 
   #outcomeOf(step: number): PromiseWithResolvers<OrderReply> {
@@ -161,6 +189,14 @@ export class ControlServer implements AsyncDisposable {
     this.#outcomes.set(step, known)
     return known
   }
+}
+
+/** A name that leads nowhere, next to one that does: `run` would refuse the schedule that has it. */
+function slipIn(step: Step, { topology, orders: { steps } }: ControlServerOptions): string | undefined {
+  const place = `steps[${steps.length}].`
+  return slipsIn({ topology, steps: [...steps, step] })
+    .find((slip) => slip.startsWith(place))
+    ?.slice(place.length)
 }
 
 /** The header was checked here already, and the machines' servers refuse requests that have one. */

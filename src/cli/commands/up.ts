@@ -2,8 +2,10 @@
 // the run is judged like any other, and the steps that were ordered are written as a schedule that replays it.
 
 import { type Command, Option } from 'commander'
+import { violatedBy } from '../../harness/judge.ts'
 import { Orders } from '../../harness/orders.ts'
 import type { Event } from '../../history/event.ts'
+import { semaphoreConsistent } from '../../invariants/locks/semaphore-consistent.ts'
 import type { Topology } from '../../machine/topology.ts'
 import { LEISURELY, QUICK_FLEET, QUICK_UPDATES, REALISTIC_FLEET, REALISTIC_UPDATES } from '../../machine/tuning.ts'
 import type { Tuning } from '../../machine/tuning.ts'
@@ -19,7 +21,7 @@ import { loadPlatform } from '../platforms.ts'
 import { recordRun } from '../record-run.ts'
 import { show } from '../show.ts'
 import { progress } from '../progress.ts'
-import { paint, print } from '../terminal.ts'
+import { paint, print, warn } from '../terminal.ts'
 import { clusterOf } from '../topologies.ts'
 import { listenOf } from './serving.ts'
 import { ControlServer } from './up-control-server.ts'
@@ -31,6 +33,9 @@ const PACES: Readonly<Record<string, Tuning>> = {
   quick: { ...QUICK_UPDATES, settleMs: LEISURELY.settleMs, fleet: QUICK_FLEET },
   realistic: { ...REALISTIC_UPDATES, fleet: REALISTIC_FLEET },
 }
+
+const PAST_ORDERS =
+  "what locksmithctl or etcdctl has written to the lock cannot be told from a machine's mistake: order it with seatrial play set-max, or unlock"
 
 interface UpOptions {
   readonly topology: string
@@ -92,7 +97,10 @@ export async function upCommand(options: UpOptions): Promise<ExitCode> {
       onProgress: (text) => line.say(text),
       onAddresses: (all) => (addresses = all),
     })
-    return show(result, written, false)
+    const code = show(result, written, false)
+    if (violatedBy(result.judgement).includes(semaphoreConsistent.id))
+      warn(`${paint.yellow('mind')}     ${PAST_ORDERS}`)
+    return code
   } finally {
     line.stop()
   }
