@@ -32,6 +32,15 @@ test('a machine that has installed an update needs a reboot, whether or not it i
   expect(violatedBy(judge(updated('etcd-lock'), events))).not.toContain('reboots-happen')
 })
 
+test("one that somebody else's server refuses is said to be refused", () => {
+  const { events } = runTrialNow(simWorld, updated('etcd-lock'), silent).recording
+  const refusal = { kind: 'fleetlock.answered', operation: 'pre-reboot', group: '', by: 'm0', status: 423 } as const
+  const { invariants } = judge(updated('etcd-lock'), [...events, { ...events.at(-1)!, id: 'f/1', ...refusal }])
+  expect(invariants.find(({ id }) => id === 'reboots-happen')?.verdict).toMatchObject({
+    violation: { says: expect.stringMatching(/the FleetLock server answered 423\.$/) },
+  })
+})
+
 test('one whose operator reboots it does not reboot by itself', () => {
   const { judgement } = runTrialNow(simWorld, updated('off'), reference)
   expect(violatedBy(judgement)).not.toContain('reboots-happen')
