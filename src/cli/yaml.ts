@@ -15,7 +15,7 @@ export function jsonOf(text: string): string {
 }
 
 /**
- * @param isLenient as Butane and cloud-init are: a later key replaces an earlier one, and a second document is not read
+ * @param isLenient as Butane and cloud-init are: a later key replaces an earlier one, `<<` merges, and a second document is not read
  * @throws UsageError with the line
  */
 export function documentOf(
@@ -27,7 +27,12 @@ export function documentOf(
   readonly value: unknown
 } {
   const lines = new LineCounter()
-  const document = parseDocument(text, { lineCounter: lines, uniqueKeys: !isLenient, logLevel: 'error' })
+  const document = parseDocument(text, {
+    lineCounter: lines,
+    uniqueKeys: !isLenient,
+    merge: isLenient,
+    logLevel: 'error',
+  })
   const error = document.errors.find(({ code }) => !isLenient || code !== 'MULTIPLE_DOCS')
   if (error) {
     const [what = ''] = error.message.split(' at line')

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { gzipSync } from 'node:zlib'
 import { describe, expect, test } from '@jest/globals'
 import { checkConfig } from '../../machine/conf/check.ts'
-import { embeddedIn } from './check-config-embedded.ts'
+import { embeddedIn } from '../provisioning/embedded.ts'
 import { configText } from './check-config-text.ts'
 
 test('prints what the manual shows', () => {
@@ -109,6 +109,9 @@ systemd:
   test.each([
     ['#cloud-config\ncoreos:\n  locksmith:\n    reboot-strategy: off', /^line 4: .* it belongs under coreos\.update$/],
     ['locksmith:\n  reboot-strategy: off', /^line 2: locksmith has no field "reboot-strategy".*"reboot_strategy"/],
+    ['coreos:\n  update: { group: beta }', /^line 2: coreos\.update has no effect unless the first line/],
+    ['variant: flatcar\nlocksmith: { group: a }', /^line 2: locksmith has no effect in Butane/],
+    ['systemd: { units: [{ name: locksmithd.service, dropins: [{ name: window }] }] }', /does not end in \.conf$/],
     ['locksmith:\n  etcd_endpoints: [a, b]', /^line 2: locksmith\.etcd_endpoints is expected to be a text$/],
   ])('a field that a machine would go without is refused: %j', (text, says) =>
     expect(() => embeddedIn(text)).toThrow(says),

@@ -73,6 +73,39 @@ coreos:
   expect([machine?.strategy, machine?.channel]).toEqual(['off', undefined])
 })
 
+test('fragments of zincati count by their names, and not by their order', async () => {
+  writeFileSync(at('90-now.toml'), '[updates]\nstrategy = "immediate"\n')
+  writeFileSync(at('10-periodic.toml'), `[updates]\nstrategy = "periodic"\n${PERIODIC}`)
+  await init(at('90-now.toml'), at('10-periodic.toml'), '--out', at('laid.yaml'), '--force')
+  expect((await readSetting(at('laid.yaml'))).topology.machines.at(-1)?.window).toBeUndefined()
+})
+
+const dropIn = (name: string, start: string): string =>
+  `{ name: ${name}, contents: "[Service]\\nEnvironment=REBOOT_WINDOW_START=${start} REBOOT_WINDOW_LENGTH=1h" }`
+
+test.each([
+  [
+    `variant: flatcar
+systemd: { units: [{ name: locksmithd.service, dropins: [${dropIn('90.conf', '04:00')}, ${dropIn('10.conf', '14:00')}] }] }
+storage: { links: [{ path: /etc/localtime, target: ../usr/share/zoneinfo/Asia/Tokyo }] }`,
+    { window: { start: '04:00' }, timeZone: 'Asia/Tokyo' },
+  ],
+  [
+    'variant: flatcar\nstorage: { links: [{ path: /etc/systemd/system/locksmithd.service, target: /dev/null }] }',
+    { strategy: 'off' },
+  ],
+  [
+    'variant: fcos\nx: &off { mask: true }\nsystemd: { units: [{ name: zincati.service, <<: *off }] }',
+    { strategy: 'off' },
+  ],
+  [
+    '#cloud-config\nx: &g beta\ny: &s { reboot-strategy: etcd-lock, group: *g }\ncoreos: { update: *s }',
+    { strategy: 'etcd-lock', channel: 'beta' },
+  ],
+])('a machine is as it is provisioned: %j', async (text, machine) =>
+  expect(await machineOf('node.yaml', [text])).toMatchObject(machine),
+)
+
 test('of two files that set the same the later one counts', async () => {
   const texts = ['GROUP=stable\nREBOOT_STRATEGY=etcd-lock\n', 'GROUP=beta\nREBOOT_STRATEGY=reboot\n']
   expect(await machineOf('update.conf', texts)).toMatchObject({ channel: 'beta', strategy: 'reboot' })

@@ -12,7 +12,7 @@ import { writeText } from '../files.ts'
 import { readText, statOf } from '../read-text.ts'
 import { print } from '../terminal.ts'
 import { isYaml } from '../yaml.ts'
-import { holdsFiles } from './check-config-embedded.ts'
+import { holdsFiles } from '../provisioning/embedded.ts'
 import { configuredBy } from './init-config.ts'
 
 const CLUSTER_FILE = 'seatrial.yaml'

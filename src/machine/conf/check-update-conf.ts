@@ -147,7 +147,8 @@ function dropInRemarks(units: readonly DropIn[], { environment }: ReadConf): rea
         return [{ ...at, says, remedy: `write Environment="${line.key}=${line.meant}"` }]
       }
       const winner = environment.get(line.key)
-      if (winner === undefined || winner.file === line.file || winner.systemd?.value === line.systemd?.value) return []
+      const isOfUnit = units.some((unit) => unit.lines.some((each) => each === winner)) // to overrule is what drop-ins are for
+      if (winner === undefined || isOfUnit || winner.systemd?.value === line.systemd?.value) return []
       const says = `sets ${line.key}, which ${winner.file}, line ${winner.line}, overrules: files count for more than Environment=`
       return [{ ...at, says, remedy: `write ${line.key}=${line.meant} in /etc/flatcar/update.conf` }]
     }),

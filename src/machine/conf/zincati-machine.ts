@@ -5,7 +5,7 @@ import type { MachineSpec, WindowSpec } from '../topology.ts'
 import { windowWith } from '../window-times.ts'
 import { checkZincati } from './check-zincati.ts'
 import type { ConfProblem } from './update-conf.ts'
-import { readZincati, type ZincatiConf } from './zincati.ts'
+import { readZincati, type ZincatiConf, zincatiOrder } from './zincati.ts'
 
 /** Where a machine of a trial has its one. */
 export const ZINCATI_PATH = '/etc/zincati/config.d/55-updates.toml'
@@ -16,9 +16,9 @@ export interface ByZincati {
   readonly remarks?: readonly string[]
 }
 
-/** @param files the least important first */
+/** @param files they count in the order of their names */
 export function configuredByZincati(spec: MachineSpec, files: readonly ConfFile[]): ByZincati {
-  const [conf, checked] = [readZincati(files), checkZincati(files)]
+  const [conf, checked] = [readZincati(zincatiOrder(files).read), checkZincati(files)]
   const value = (name: string): string | undefined => conf.settings.findLast((setting) => setting.name === name)?.text
   const strategy = value('updates.strategy') ?? 'immediate'
   const window = strategy === 'periodic' ? windowOf(conf, value('updates.periodic.time_zone') ?? 'UTC') : undefined

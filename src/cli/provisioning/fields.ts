@@ -3,10 +3,13 @@
 // Sources: coreos-cloudinit, config/locksmith.go and system/update.go; container-linux-config-transpiler, config/types/update.go;
 // Flatcar's manual, "Reboot strategies on updates".
 
-import { type Document, isMap, isScalar, type LineCounter } from 'yaml'
+import { isNode } from 'yaml'
 import { suggestion } from '../../machine/meant.ts'
 import type { ConfFile } from '../../updates/engine/update-conf-text.ts'
 import { UsageError } from '../exit.ts'
+import type { documentOf } from '../yaml.ts'
+
+type Parsed = ReturnType<typeof documentOf>
 
 /** The variable of each field. */
 type Fields = Readonly<Record<string, string>>
@@ -47,12 +50,19 @@ interface Variable {
 
 /**
  * Each setting stands in the line of its field.
- * @throws UsageError at a field that there is not: the machine would go without it
+ * @throws UsageError at a field or a section that this kind of file does not have: the machine would go without it
  */
-export function filesOfFields(text: string, document: Document, lines: LineCounter): readonly ConfFile[] {
-  if (document.has('variant') || document.hasIn(['ignition', 'version'])) return [] // Butane and Ignition have no such fields
+export function filesOfFields(text: string, parsed: Parsed): readonly ConfFile[] {
   const isCloudConfig = /^\uFEFF?#cloud-config/m.test(text)
-  const variables = variablesIn(document, lines, isCloudConfig)
+  const isButane = parsed.document.has('variant') || parsed.document.hasIn(['ignition', 'version'])
+  const refuseAny = (sections: object, why: string): void => {
+    const section = Object.keys(sections).find((each) => entriesAt(parsed.value, each).length > 0)
+    if (section !== undefined)
+      throw new UsageError(`line ${lineOf(parsed, section.split('.'))}: ${section} has no effect ${why}`)
+  }
+  if (!isCloudConfig) refuseAny(SECTIONS.cloudConfig, 'unless the first line is #cloud-config')
+  if (isButane) refuseAny(SECTIONS.containerLinux, `in Butane or Ignition: write ${UPDATE_CONF}`)
+  const variables = variablesIn(parsed, isCloudConfig)
   const { inUnit = [], inFile = [] } = Object.groupBy(variables, ({ section }) =>
     section === 'coreos.locksmith' ? 'inUnit' : 'inFile',
   )
@@ -64,24 +74,35 @@ export function filesOfFields(text: string, document: Document, lines: LineCount
   ]
 }
 
-function variablesIn(document: Document, lines: LineCounter, isCloudConfig: boolean): readonly Variable[] {
+/** As YAML has it, with its aliases and merges. */
+const entriesAt = (value: unknown, section: string): readonly (readonly [string, unknown])[] =>
+  Object.entries(Object(section.split('.').reduce((within, key) => Reflect.get(Object(within), key), value)))
+
+function variablesIn(parsed: Parsed, isCloudConfig: boolean): readonly Variable[] {
   const sections: Record<string, Fields> = isCloudConfig ? SECTIONS.cloudConfig : SECTIONS.containerLinux
-  return Object.entries(sections).flatMap(([section, fields]) => {
-    const map = document.getIn(section.split('.'))
-    return (isMap(map) ? map.items : []).flatMap(({ key, value }) => {
-      const written = String(key)
+  return Object.entries(sections).flatMap(([section, fields]) =>
+    entriesAt(parsed.value, section).flatMap(([written, value]) => {
       const field = isCloudConfig ? written.replaceAll('-', '_') : written
-      const { line } = lines.linePos((isScalar(key) ? key.range?.[0] : undefined) ?? 0)
+      const line = lineOf(parsed, [...section.split('.'), written])
       const name = Object.hasOwn(fields, field) ? fields[field] : undefined
       if (name === undefined) {
         const [home] = Object.entries(sections).find(([, others]) => Object.hasOwn(others, field)) ?? []
         const hint = home === undefined ? suggestion(field, Object.keys(fields)) : `: it belongs under ${home}`
         throw new UsageError(`line ${line}: ${section} has no field "${written}"${hint}`)
       }
-      if (!isScalar(value)) throw new UsageError(`line ${line}: ${section}.${written} is expected to be a text`)
-      return value.value === null || value.source === '' ? [] : [{ section, line, name, value: value.source ?? '' }]
-    })
-  })
+      if (value === null || value === '') return []
+      if (typeof value === 'object')
+        throw new UsageError(`line ${line}: ${section}.${written} is expected to be a text`)
+      return [{ section, line, name, value: typeof value === 'string' ? value : JSON.stringify(value) }]
+    }),
+  )
+}
+
+/** Where it stands, or else the alias that brings it. */
+function lineOf(parsed: Parsed, path: readonly string[]): number {
+  const node = parsed.document.getIn(path, true)
+  if (isNode(node) && node.range) return parsed.lines.linePos(node.range[0]).line
+  return path.length > 1 ? lineOf(parsed, path.slice(0, -1)) : 1
 }
 
 /** Of several in one line the later ones move down. */

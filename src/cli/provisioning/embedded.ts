@@ -1,13 +1,18 @@
 // Files inside of files: what Butane, Ignition, cloud-config and Container Linux Configs put on a machine. JSON is YAML, so one reader
 // serves them all.
 
+import { basename } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { isScalar } from 'yaml'
 import { z } from 'zod'
+import { isZone } from '../../machine/window.ts'
+import { printableLine } from '../../reporting/printable.ts'
 import type { ConfFile } from '../../updates/engine/update-conf-text.ts'
 import { UsageError } from '../exit.ts'
+import { paint, warn } from '../terminal.ts'
 import { documentOf } from '../yaml.ts'
-import { filesOfFields } from './check-config-fields.ts'
+import { filesOfFields } from './fields.ts'
+import { maskBy, maskOf } from './masks.ts'
 
 const DROP_INS = '/etc/systemd/system/locksmithd.service.d/'
 const WANTED =
@@ -43,8 +48,12 @@ const UNITS = z
 
 const CONFIG = z.object({
   storage: z
-    .object({ files: listOf(z.object({ path: TEXT, contents: RESOURCE.catch({}), append: listOf(RESOURCE) })) })
-    .catch({ files: [] }),
+    .object({
+      files: listOf(z.object({ path: TEXT, contents: RESOURCE.catch({}), append: listOf(RESOURCE) })),
+      links: listOf(z.object({ path: TEXT, target: TEXT })),
+    })
+    .catch({ files: [], links: [] }),
+  ignition: z.object({ config: z.record(z.string(), z.unknown()) }).catch({ config: {} }),
   systemd: UNITS,
   write_files: WRITTEN,
   'write-files': WRITTEN,
@@ -55,7 +64,9 @@ const CONFIG = z.object({
 export const holdsFiles = (text: string): boolean =>
   /^\s*\{/.test(text)
     ? /"ignition"\s*:/.test(text)
-    : /^\uFEFF?(?:variant:|#cloud-config|ignition:|storage:|systemd:|update:|locksmith:|write[_-]files:)/m.test(text)
+    : /^\uFEFF?(?:variant:|#cloud-config|ignition:|storage:|systemd:|coreos:|update:|locksmith:|write[_-]files:)/m.test(
+        text,
+      )
 
 /**
  * The file, or the files that it holds.
@@ -65,6 +76,11 @@ export function filesIn(file: ConfFile): readonly ConfFile[] {
   try {
     const inner = embeddedIn(file.text)
     if (inner?.length === 0) throw new UsageError('holds no update.conf, fleet.conf or TOML of zincati')
+    for (const how of inner ? othersTakenIn(file.text) : []) {
+      warn(
+        `${paint.yellow('left out')} ${printableLine(file.name)}: ignition.config.${how} takes in another config, which may overrule this`,
+      )
+    }
     return inner ?? [file]
   } catch (cause) {
     throw cause instanceof UsageError ? new UsageError(`${file.name}: ${cause.message}`, { cause }) : cause
@@ -77,8 +93,8 @@ export function filesIn(file: ConfFile): readonly ConfFile[] {
  */
 export function embeddedIn(text: string): readonly ConfFile[] | undefined {
   if (!holdsFiles(text)) return undefined
-  const { document, lines, value } = documentOf(text, true)
-  const config = CONFIG.parse(typeof value === 'object' && !Array.isArray(value) ? { ...value } : {})
+  const { parsed, config } = configOf(text)
+  const { document, lines } = parsed
   /** The text, moved down to the lines where it stands. */
   const placed = (inner: string, ...path: readonly (string | number)[]): string => {
     const node = document.getIn(path, true)
@@ -109,27 +125,57 @@ export function embeddedIn(text: string): readonly ConfFile[] | undefined {
     config[section].units.flatMap((unit, index) =>
       (unit.name === 'locksmithd.service' ? unit[list] : []).map((one, at) => {
         const name = `${DROP_INS}${one.name ?? ''}`
+        if (!name.endsWith('.conf'))
+          throw new UsageError(`${name}: systemd reads no drop-in whose name does not end in .conf`)
         if (one.contents_local !== undefined) refuseElsewhere(name, one.contents_local)
         return { name, text: placed(one[field] ?? '', section, 'units', index, list, at, field) }
       }),
     ),
   )
-  const masks = (['systemd', 'coreos'] as const).flatMap((section) =>
-    config[section].units.flatMap(({ name = '', mask }, index) => {
-      const same = mask ? MASKED.get(name) : undefined
-      return same === undefined
-        ? []
-        : [{ name: `the mask of ${name} (as a setting)`, text: placed(same, section, 'units', index, 'mask') }]
-    }),
-  )
-  return [...stored, ...written, ...dropIns, ...filesOfFields(text, document, lines), ...masks]
+  const masks = [
+    ...(['systemd', 'coreos'] as const).flatMap((section) =>
+      config[section].units.flatMap(({ name = '', mask }, index) =>
+        (mask ? maskOf(name) : []).map((file) => ({
+          ...file,
+          text: placed(file.text, section, 'units', index, 'mask'),
+        })),
+      ),
+    ),
+    ...config.storage.links.flatMap(({ path = '', target = '' }, index) =>
+      maskBy(path, target).map((file) => ({ ...file, text: placed(file.text, 'storage', 'links', index, 'target') })),
+    ),
+  ]
+  return [...asSystemdReads([...stored, ...written, ...dropIns, ...filesOfFields(text, parsed)]), ...masks]
 }
 
-/** A daemon that is masked never runs, whatever its files say. That comes to the same as this, in the last of them. */
-const MASKED = new Map([
-  ['locksmithd.service', 'REBOOT_STRATEGY=off\n'],
-  ['update-engine.service', 'SERVER=disabled\n'],
-])
+/** Older tools write these fields though they are empty. */
+const othersTakenIn = (text: string): readonly string[] =>
+  Object.entries(configOf(text).config.ignition.config).flatMap(([how, others]) =>
+    /"(?:inline|local|source)":"/.test(JSON.stringify(others)) ? how : [],
+  )
+
+/** The time zone that the last of them to link one gives the machine. */
+export const zoneOf = (files: readonly ConfFile[]): string | undefined =>
+  files
+    .flatMap(({ text }) => (holdsFiles(text) ? configOf(text).config.storage.links : []))
+    .flatMap(({ path, target = '' }) =>
+      path === '/etc/localtime' ? (/\/zoneinfo\/(.+)$/.exec(target)?.[1] ?? []) : [],
+    )
+    .findLast(isZone)
+
+function configOf(text: string) {
+  const parsed = documentOf(text, true)
+  const { value } = parsed
+  return { parsed, config: CONFIG.parse(typeof value === 'object' && !Array.isArray(value) ? { ...value } : {}) }
+}
+
+/** Drop-ins count in the order of their names, wherever they are listed. */
+function asSystemdReads(files: readonly ConfFile[]): readonly ConfFile[] {
+  const { dropIns = [], others = [] } = Object.groupBy(files, ({ name }) =>
+    name.includes('.service.d/') ? 'dropIns' : 'others',
+  )
+  return [...others, ...dropIns.toSorted((one, other) => (basename(one.name) < basename(other.name) ? -1 : 1))]
+}
 
 /** Of Butane and Ignition, and of cloud-config. */
 const DROP_IN_FIELDS = [
