@@ -54,6 +54,16 @@ test('a hunt keeps somebody’s limit, and finds that two of three members at on
   expect(outcomeOf(own).kind).toBe('held')
 })
 
+test('a find keeps somebody’s limit, though it would break the promise without it too', () => {
+  const machines = cluster({ both: 3 }).machines.map((spec) => ({ ...spec, strategy: 'reboot' as const }))
+  const found = outcomeOf({ topology: { machines }, pace: 'quick', invariant: 'etcd-quorum', limits: { '': 2 } })
+  expect(found.kind === 'found' && found.minimal.schedule.steps.map((step) => step.do).toSorted()).toEqual([
+    'ask-reboot',
+    'ask-reboot',
+    'set-max',
+  ])
+})
+
 const WEB = {
   name: 'web@.service',
   text: '[Service]\nExecStart=/usr/bin/app\n\n[X-Fleet]\nMachineMetadata=region=eu\n',

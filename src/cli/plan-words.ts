@@ -1,6 +1,6 @@
 // A rollout's plan as a table and a picture.
 
-import type { Topology } from '../machine/topology.ts'
+import { strategyOf, type Topology } from '../machine/topology.ts'
 import type { GroupFigures, Spread } from '../planning/figures.ts'
 import type { Plan } from '../planning/plan.ts'
 import { hasSeasons, type Planned } from '../planning/rollout.ts'
@@ -69,7 +69,7 @@ const rowOf = (
   { topology, limits }: Planned,
 ): readonly string[] => [
   `${nameOf(group)} (${machines})`,
-  topology.machines.some((spec) => spec.group === group && spec.strategy === 'reboot')
+  topology.machines.some((spec) => spec.group === group && strategyOf(spec) === 'reboot')
     ? 'no limit'
     : String(plan.max ?? limits?.[group] ?? 1),
   times(half, plan),

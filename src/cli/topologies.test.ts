@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterAll, expect, test } from '@jest/globals'
 import { QUICK, QUICK_FLEET } from '../machine/tuning.ts'
 import { cluster } from '../schedule/arbitrary.ts'
-import { clusterOf, neverOpen, takenFrom } from './topologies.ts'
+import { clusterOf, neverOpen, remarksOn, takenFrom } from './topologies.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'seatrial-topologies-'))
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -39,15 +39,31 @@ test('a unit is taken whichever step brings its file', async () => {
   expect((await clusterOf(file)).unitFiles).toEqual([{ name: 'web.service', text }])
 })
 
-test('a limit that is set at the beginning, and never again, is part of the cluster', async () => {
+test('a limit that is set at the beginning is part of the cluster', async () => {
   const setMax = (group: string, at: number) => ({ when: { at }, do: 'set-max', group, max: 2 })
   const groups = { etcd: 3, a: { machines: 4, max: 3 }, b: 3, c: 3, d: 3 }
-  const steps = [setMax('b', 0), setMax('c', 1), setMax('d', 0), setMax('d', 9)]
+  const steps = [setMax('b', 0), setMax('c', 1), { ...setMax('d', 0), max: 0 }, setMax('d', 9), setMax('a', 9)]
   const file = join(folder, 'limits.json')
   writeFileSync(file, JSON.stringify({ seatrial: 'cluster', version: 1, groups, steps }))
   const limited = await clusterOf(file)
   expect(limited.limits).toEqual({ a: 3, b: 2 })
   expect(takenFrom(limited, undefined)).toMatch(/^16 machines, set-max 2 for b, set-max 3 for a and all times/)
+})
+
+test('a limit that nobody goes by is told of, and so are locks that do not keep instances apart', async () => {
+  const remarks = async (groups: object) => {
+    const file = join(folder, 'remarks.json')
+    writeFileSync(file, JSON.stringify({ seatrial: 'cluster', version: 1, groups: { etcd: 3, ...groups } }))
+    return remarksOn(await clusterOf(file))
+  }
+  expect(await remarks({ a: { machines: 4, max: 2, soak: '1h', units: {} } })).toEqual([])
+  expect(await remarks({ a: { machines: 4, max: 2, soak: '1h', strategy: 'best-effort' } })).toEqual([
+    'a-1 reboots without a lock, whatever max says',
+    'a-1 reboots without a lock, whatever soak says',
+  ])
+  expect(await remarks({ a: { machines: 4, max: 2, units: {} }, b: { machines: 1, units: {} } })).toEqual([
+    expect.stringContaining('so 3 instances of one may be down at once'),
+  ])
 })
 
 test('a unit need not run where no step starts it, or the file says so', async () => {

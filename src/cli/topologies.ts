@@ -3,7 +3,7 @@
 import type { DrawnUnit } from '../actions/units-arbitrary.ts'
 import type { Setting } from '../machine/setting.ts'
 import { TOPOLOGIES } from '../machine/topologies.ts'
-import { hasFleet, type Topology } from '../machine/topology.ts'
+import { hasFleet, strategyOf, type Topology } from '../machine/topology.ts'
 import { REALISTIC } from '../machine/tuning.ts'
 import { hasHours, spansOf, startOf } from '../machine/window.ts'
 import { count } from '../reporting/time-words.ts'
@@ -82,4 +82,23 @@ export function neverOpen(own: OwnCluster): readonly string[] {
   if (shut.length === 0) return []
   const who = shut.length === 1 ? shut[0]?.id : `${shut[0]?.id} and ${shut.length - 1} more`
   return [`${who} may not reboot in a run that begins at ${startsAt}: without startsAt, runs begin near the windows`]
+}
+
+/** What a cluster's file says, or leaves unsaid, and likely does not mean: a line each. */
+export function remarksOn({ topology: { machines }, limits = {} }: OwnCluster): readonly string[] {
+  const { free = [], locked = [] } = Object.groupBy(
+    machines.filter(({ strategy }) => strategy !== 'off'),
+    (spec) => (strategyOf(spec) === 'reboot' ? 'free' : 'locked'),
+  )
+  const inVain = [...Map.groupBy(free, ({ group }) => group)].flatMap(([group, its]) => {
+    const what = [
+      ...((limits[group] ?? 0) > 0 ? ['max'] : []),
+      ...(its.some(({ soakMs }) => soakMs !== undefined) ? ['soak'] : []),
+    ]
+    return what.map((field) => `${its[0]?.id} reboots without a lock, whatever ${field} says`)
+  })
+  const withUnits = [...new Set(locked.flatMap(({ group, fleet }) => (fleet ? group : [])))]
+  const atOnce = withUnits.reduce((sum, group) => sum + (limits[group] ?? 1), 0)
+  const apart = `units run in ${withUnits.length} groups with a lock each, so ${atOnce} instances of one may be down at once, and no promise breaks`
+  return [...inVain, ...(withUnits.length > 1 ? [apart] : [])]
 }

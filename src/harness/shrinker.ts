@@ -8,6 +8,7 @@ import { etcdQuorum } from '../invariants/locks/etcd-quorum.ts'
 import type { Platform } from '../machine/platform.ts'
 import { reference } from '../machine/reference.ts'
 import type { ScheduleOptions } from '../schedule/arbitrary.ts'
+import { keepsLimits } from '../schedule/own-policy.ts'
 import type { Schedule } from '../schedule/schedule.ts'
 import type { InstantWorld } from '../worlds/world.ts'
 import { fixedDraws } from './draws.ts'
@@ -18,7 +19,7 @@ import { bringsUnit } from './minimise/fleet.ts'
 import { minimise, type Minimised, type MinimiseOptions } from './minimise/minimise.ts'
 import { runTrialNow, standsStill, type Tried } from './trial.ts'
 
-export interface ShrinkerOptions extends OwnPromises, Pick<ScheduleOptions, 'without'> {
+export interface ShrinkerOptions extends OwnPromises, Pick<ScheduleOptions, 'limits' | 'without'> {
   readonly world: InstantWorld
   readonly platform: Platform
   /** The caller's clock, in milliseconds: the harness has none of its own. */
@@ -64,9 +65,9 @@ export class Shrinker {
 
   /** The smallest schedule that breaks the same promise. */
   shrink(kept: Pick<MinimiseOptions, 'keepTopology' | 'anyDay' | 'keepFiles'>): Minimised {
-    const { isSmallEnough = () => false } = this.#options
+    const { isSmallEnough = () => false, limits } = this.#options
     const fails = (candidate: Schedule): boolean => {
-      if (!this.#fails(candidate)) return false
+      if (!keepsLimits(candidate, limits) || !this.#fails(candidate)) return false
       this.#fingerprints.add(this.#fingerprint())
       return true
     }

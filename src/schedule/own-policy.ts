@@ -12,13 +12,29 @@ export function withItsPolicy(schedule: Schedule): Schedule {
 /** How many machines of a group may reboot at once, by its name. Of the others one may. */
 export type Limits = Readonly<Record<string, number>>
 
-/** Those that are set at the beginning and never again: they are the cluster's policy, and nothing that happens to it. */
+/**
+ * Those that are set at the beginning: they are the cluster's policy, and nothing that happens to it. A group that is closed then, and
+ * opened later, has none.
+ */
 export function limitsIn(steps: readonly Step[]): Limits {
   const set = steps.filter((step) => step.do === 'set-max')
-  const lasting = set.filter(
-    ({ when, group }) => 'at' in when && when.at === 0 && set.filter((other) => other.group === group).length === 1,
+  const first = set.filter(
+    (step) =>
+      'at' in step.when &&
+      step.when.at === 0 &&
+      (step.max > 0 || set.every((other) => other === step || other.group !== step.group)),
   )
-  return Object.fromEntries(lasting.map(({ group, max }) => [group, max]))
+  return Object.fromEntries(first.map(({ group, max }) => [group, max]))
+}
+
+/** Whether the schedule still sets them all. */
+export function keepsLimits({ steps }: Pick<Schedule, 'steps'>, limits: Limits = {}): boolean {
+  return Object.entries(limits).every(([group, max]) =>
+    steps.some(
+      (step) =>
+        step.do === 'set-max' && step.group === group && step.max === max && 'at' in step.when && step.when.at === 0,
+    ),
+  )
 }
 
 export const stepsFor = (limits: Limits = {}): readonly Step[] =>

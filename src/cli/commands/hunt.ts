@@ -25,7 +25,7 @@ import { openDirectory } from '../run-directory.ts'
 import { show, showFiles } from '../show.ts'
 import { refuse } from '../slips.ts'
 import { paint, print, warn } from '../terminal.ts'
-import { clusterOf, neverOpen, takenFrom, WITH_FLEET } from '../topologies.ts'
+import { clusterOf, neverOpen, remarksOn, takenFrom, WITH_FLEET } from '../topologies.ts'
 import { readUnits } from '../units-folder.ts'
 
 export interface HuntCommandOptions extends ContainerFlags {
@@ -81,6 +81,7 @@ export async function huntCommand(options: HuntCommandOptions, command?: Command
   }
   if (own) refuse(options.topology ?? '', channelSlips(own.topology, CHANNEL_ORDER))
   for (const why of own ? neverOpen(own) : []) warn(`${paint.yellow('untried')}  ${why}`)
+  for (const remark of own ? remarksOn(own) : []) warn(`${paint.yellow('mind')}     ${remark}`)
   const unitFiles = options.units === undefined ? own?.unitFiles : readUnits(options.units)
   if (unitFiles && (own ? !hasFleet(own.topology) : options.fleet === 'never')) {
     throw new UsageError(`--units: no machine would run them, ${own ? WITH_FLEET : 'since --fleet is never'}`)

@@ -20,8 +20,8 @@ import { Interrupt } from '../interrupt.ts'
 import { printPlan } from '../plan-words.ts'
 import { progress } from '../progress.ts'
 import { refuse } from '../slips.ts'
-import { print } from '../terminal.ts'
-import { clusterOf, type OwnCluster } from '../topologies.ts'
+import { paint, print, warn } from '../terminal.ts'
+import { clusterOf, type OwnCluster, remarksOn } from '../topologies.ts'
 import { PlanThreads } from './plan-threads.ts'
 
 interface PlanOptions {
@@ -109,6 +109,13 @@ async function settingOf(given: string | undefined, { members, workers, window, 
     limits,
   }: OwnCluster = given === undefined ? clusterWith(members, workers, window) : await clusterOf(given)
   refuse(given ?? '', channelSlips(topology, CHANNEL_ORDER))
+  const remarks = [
+    ...remarksOn({ topology, limits }),
+    ...(boot !== undefined && topology.machines.some(({ bootMs }) => bootMs !== undefined)
+      ? ['--boot is not for machines that have boots of their own']
+      : []),
+  ]
+  for (const remark of remarks) warn(`${paint.yellow('mind')}     ${remark}`)
   const realistic = hasUpdates(topology) ? REALISTIC_UPDATES : REALISTIC
   const paced = own ? pacedFor(own, realistic) : realistic
   const tuning = hasFleet(topology) ? fleetTimes(paced) : paced
