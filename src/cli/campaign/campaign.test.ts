@@ -168,14 +168,12 @@ withRedis('a campaign', () => {
   })
 
   test('of which nothing can be judged says why, and leaves nothing', async () => {
-    const lead = seatrial(
-      '--queue',
-      address(),
-      '--workers',
-      '1',
-      '--platform',
-      path('../../../docs/own-updates/platform.ts'),
+    const file = join(folder, 'in-containers.mjs')
+    writeFileSync(
+      file,
+      "export default { name: 'mine', *proveBoot() {}, *lockDaemon() {}, programs: { etcd: '3.5.0' } }",
     )
+    const lead = seatrial('--queue', address(), '--workers', '1', '--platform', file)
     expect([await lead.end, lead.said()]).toEqual([2, expect.stringContaining('run in containers only')])
     expect(await connection.redis.keys('*')).toEqual([])
   })
