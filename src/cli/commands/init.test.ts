@@ -68,7 +68,7 @@ test('a daemon that is masked does nothing, whatever its files say', async () =>
   const text = `#cloud-config
 coreos:
   update: { group: beta, reboot-strategy: etcd-lock }
-  units: [{ name: locksmithd.service, mask: true }, { name: update-engine.service, mask: true }]`
+  units: [{ name: locksmithd.service, mask: true }, { name: update-engine.service, mask: yes }]`
   const machine = await machineOf('node.yaml', [text])
   expect([machine?.strategy, machine?.channel]).toEqual(['off', undefined])
 })

@@ -37,7 +37,7 @@ const UNITS = z
     units: listOf(
       z.object({
         name: TEXT,
-        mask: z.boolean().catch(false),
+        mask: z.boolean().or(z.stringbool()).catch(false), // their YAML takes yes and on for true
         dropins: listOf(DROP_IN),
         'drop-ins': listOf(DROP_IN),
         drop_ins: listOf(DROP_IN),
