@@ -1,4 +1,4 @@
-// Loads what a hunt runs, and says which files that were. In a thread of its own, which has loaded nothing before. fingerprint.ts
+// Loads what a hunt runs, and says which files it took. In a thread of its own, which has loaded nothing before. fingerprint.ts
 // is its other end.
 
 import { registerHooks } from 'node:module'

@@ -33,7 +33,7 @@ describe('files inside of files', () => {
     ['in base64', `data:;base64,${btoa('GROUP=beta\n')}`, undefined],
     ['compressed', `data:;base64,${gzipSync('GROUP=beta\n').toString('base64')}`, 'gzip'],
   ])('Ignition has them %s', (_, source, compression) =>
-    expect(embeddedIn(ignition(source, compression))).toEqual([{ name: conf, text: 'GROUP=beta\n' }]),
+    expect(embeddedIn(ignition(source, compression))?.files).toEqual([{ name: conf, text: 'GROUP=beta\n' }]),
   )
 
   test('Butane has them with the lines where they stand, and drop-ins of locksmithd too', () => {
@@ -66,7 +66,7 @@ systemd:
           contents: |
             [Service]
 `
-    const found = embeddedIn(text) ?? []
+    const found = embeddedIn(text)?.files ?? []
     expect(found.map(({ name, text: inner }) => [name, inner.trimEnd().split('\n').length, inner.trim()])).toEqual([
       [conf, 8, 'GROUP=beta\n\n# ours'],
       ['/etc/fleet/fleet.conf', 17, 'metadata=a=b'],
@@ -90,7 +90,7 @@ systemd:
     ],
     ['after a mark', `\uFEFF${ignition('data:,A%3D1')}`, 'A=1'],
   ])('a text is what YAML makes of it: %s', (_, text, inner) =>
-    expect(embeddedIn(text)?.map((file) => file.text.trim())).toEqual([inner]),
+    expect(embeddedIn(text)?.files.map((file) => file.text.trim())).toEqual([inner]),
   )
 
   test('a file whose text is elsewhere is not passed over', () =>
@@ -100,7 +100,7 @@ systemd:
     expect(
       embeddedIn(
         '#cloud-config\ncoreos:\n  locksmith:\n    window-start: Thu 04:00\n  update:\n    reboot-strategy: off\n',
-      ),
+      )?.files,
     ).toMatchObject([
       { name: conf, text: '\n\n\n\n\nREBOOT_STRATEGY=off\n' },
       { text: '[Service]\n\n\nEnvironment="LOCKSMITHD_REBOOT_WINDOW_START=Thu 04:00"\n' },

@@ -7,11 +7,10 @@ import { CONF_KINDS, confKind, type ConfKind } from '../../machine/conf/kind.ts'
 import { MARK } from '../../machine/conf/written.ts'
 import { isZone } from '../../machine/window.ts'
 import { escapedInJson } from '../../reporting/printable.ts'
-import type { ConfFile } from '../../updates/engine/update-conf-text.ts'
 import { EXIT, type ExitCode, UsageError } from '../exit.ts'
 import { readWithBytes } from '../read-text.ts'
 import { print } from '../terminal.ts'
-import { filesIn, zoneOf } from '../provisioning/embedded.ts'
+import { type Provisioned, provisionedBy, together } from '../provisioning/embedded.ts'
 import { configText } from './check-config-text.ts'
 
 export interface CheckConfigOptions {
@@ -39,9 +38,8 @@ Exit codes: 0 all is as written, 1 something is not, 2 usage.
 export async function checkConfigCommand(paths: readonly string[], options: CheckConfigOptions): Promise<ExitCode> {
   const { as, zone, format } = options
   if (zone !== undefined && !isZone(zone)) throw new UsageError(`--zone: there is no time zone "${zone}"`)
-  const given = paths.map((name) => ({ name, text: textAsRead(name) }))
-  const files = given.flatMap((file) => filesOf(file, as))
-  const checks = checkConfig(files, zone ?? (as === undefined ? zoneOf(given) : undefined))
+  const machine = together(paths.map((path) => read(path, as)))
+  const checks = checkConfig(machine.files, zone ?? machine.zone)
   const good = !checks.some(({ remarks }) => remarks.some(isFault))
   if (format === 'json') print(escapedInJson(JSON.stringify(asJson(checks, good), null, 2)))
   else print(checks.map(configText).join('\n\n'))
@@ -55,13 +53,16 @@ const asJson = (checks: readonly Checked[], good: boolean): object => ({
   checks,
 })
 
-function filesOf(given: ConfFile, as: ConfKind | undefined): readonly KnownFile[] {
-  return (as === undefined ? filesIn(given) : [given]).map((file) => {
-    const kind = as ?? confKind(file)
-    if (kind === undefined)
-      throw new UsageError(`${given.name}: not clear what it is, say --as ${CONF_KINDS.join(', or ')}`)
+function read(path: string, as: ConfKind | undefined): Provisioned<KnownFile> {
+  const given = { name: path, text: textAsRead(path) }
+  if (as !== undefined) return { files: [{ ...given, kind: as }] }
+  const { files, zone } = provisionedBy(given)
+  const known = files.map((file) => {
+    const kind = confKind(file)
+    if (kind === undefined) throw new UsageError(`${path}: not clear what it is, say --as ${CONF_KINDS.join(', or ')}`)
     return { ...file, kind }
   })
+  return { files: known, zone }
 }
 
 /** With its byte-order mark, which the daemons read as well. */

@@ -12,12 +12,11 @@ import type { MachineSpec } from '../../machine/topology.ts'
 import { timesText } from '../../machine/window-times.ts'
 import { printableLine } from '../../reporting/printable.ts'
 import type { ClusterText } from '../../schedule/cluster-text.ts'
-import type { ConfFile } from '../../updates/engine/update-conf-text.ts'
 import { isServer } from '../../updates/engine/update-conf.ts'
 import { UsageError } from '../exit.ts'
 import { readText } from '../read-text.ts'
 import { paint, warn } from '../terminal.ts'
-import { filesIn, zoneOf } from '../provisioning/embedded.ts'
+import { type Provisioned, provisionedBy, together } from '../provisioning/embedded.ts'
 
 /**
  * @param paths the least important first
@@ -25,9 +24,7 @@ import { filesIn, zoneOf } from '../provisioning/embedded.ts'
  * @throws UsageError where the machine would not go by them: its cluster would look sound, and is not
  */
 export function configuredBy(paths: readonly string[], hasWindow: boolean): Partial<ClusterText> {
-  const given = paths.map((name) => ({ name, text: readText(name) }))
-  const files = given.flatMap(filesOf)
-  const timeZone = zoneOf(given)
+  const { files, zone: timeZone } = together(paths.map(read))
   const remarks = checkConfig(files).flatMap((checked) => checked.remarks.filter(isFault))
   refuse(remarks.filter(({ nature, says }) => nature === 'refused' && !(hasWindow && says.includes('REBOOT_WINDOW_'))))
   for (const remark of remarks) if (!remark.nature) warn(`${paint.yellow('mind')} ${printableLine(wordsOf(remark))}`)
@@ -39,13 +36,14 @@ export function configuredBy(paths: readonly string[], hasWindow: boolean): Part
   }
 }
 
-function filesOf(given: ConfFile): readonly KnownFile[] {
-  const files = filesIn(given).flatMap((file) => {
+function read(path: string): Provisioned<KnownFile> {
+  const { files, zone } = provisionedBy({ name: path, text: readText(path) })
+  const known = files.flatMap((file) => {
     const kind = confKind(file)
     return kind === undefined || kind === 'fleet.conf' ? [] : [{ ...file, kind }]
   })
-  if (files.length > 0) return files
-  throw new UsageError(`${given.name}: expected an update.conf or a TOML file of zincati, or a file that holds one`)
+  if (known.length > 0) return { files: known, zone }
+  throw new UsageError(`${path}: expected an update.conf or a TOML file of zincati, or a file that holds one`)
 }
 
 function byUpdateConf(files: readonly KnownFile[] = [], dropIns: readonly KnownFile[] = []): Partial<ClusterText> {

@@ -60,7 +60,8 @@ export function initOptions(command: Command): Command {
 
 export async function initCommand(configs: readonly string[], options: InitOptions): Promise<ExitCode> {
   const { out, force, ...given } = options
-  if (configs.some(isCompose)) return await services(configs, options)
+  const [first, ...others] = configs.filter(isCompose)
+  if (first !== undefined) return await services([first, ...others], configs, options)
   if (!isYaml(out) && statOf(out)?.isFile() !== false) {
     throw new UsageError(`--out ${out}: the file is YAML, expected a name that ends in .yaml`)
   }
@@ -77,14 +78,15 @@ export async function initCommand(configs: readonly string[], options: InitOptio
 }
 
 /** For services there is a folder to write, and nothing to ask. */
-async function services(files: readonly string[], { out, force, ...given }: InitOptions): Promise<ExitCode> {
-  const [first, ...others] = files.filter(isCompose)
-  const machines = files.find((path) => !isCompose(path)) ?? Object.keys(given).map((name) => `--${name}`)[0]
-  if (first === undefined || machines !== undefined) {
-    throw new UsageError(`${machines} is about machines, and ${first} about services`)
-  }
+async function services(
+  compose: readonly [string, ...string[]],
+  files: readonly string[],
+  { out, force, ...given }: InitOptions,
+): Promise<ExitCode> {
+  const machines = files.find((path) => !compose.includes(path)) ?? Object.keys(given).map((name) => `--${name}`)[0]
+  if (machines !== undefined) throw new UsageError(`${machines} is about machines, and ${compose[0]} about services`)
   const { initWorkload } = await import('./init-workload.ts')
-  return initWorkload([first, ...others], out === CLUSTER_FILE ? WORKLOAD_FOLDER : out, force === true)
+  return initWorkload(compose, out === CLUSTER_FILE ? WORKLOAD_FOLDER : out, force === true)
 }
 
 /** Any YAML but what configures a machine. */

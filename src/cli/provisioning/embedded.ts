@@ -68,20 +68,34 @@ export const holdsFiles = (text: string): boolean =>
         text,
       )
 
+/** What a machine gets. */
+export interface Provisioned<File = ConfFile> {
+  readonly files: readonly File[]
+  /** The time zone that it is given. */
+  readonly zone?: string | undefined
+}
+
+/** @param each the least important first */
+export const together = <File>(each: readonly Provisioned<File>[]): Provisioned<File> => ({
+  files: each.flatMap(({ files }) => files),
+  zone: each.findLast(({ zone }) => zone !== undefined)?.zone,
+})
+
 /**
- * The file, or the files that it holds.
+ * The file, or what it holds.
  * @throws UsageError where it is of a kind that holds files, and has none that matters
  */
-export function filesIn(file: ConfFile): readonly ConfFile[] {
+export function provisionedBy(file: ConfFile): Provisioned {
   try {
     const inner = embeddedIn(file.text)
-    if (inner?.length === 0) throw new UsageError('holds no update.conf, fleet.conf or TOML of zincati')
-    for (const how of inner ? othersTakenIn(file.text) : []) {
+    if (inner === undefined) return { files: [file] }
+    if (inner.files.length === 0) throw new UsageError('holds no update.conf, fleet.conf or TOML of zincati')
+    for (const how of inner.takesIn) {
       warn(
         `${paint.yellow('left out')} ${printableLine(file.name)}: ignition.config.${how} takes in another config, which may overrule this`,
       )
     }
-    return inner ?? [file]
+    return inner
   } catch (cause) {
     throw cause instanceof UsageError ? new UsageError(`${file.name}: ${cause.message}`, { cause }) : cause
   }
@@ -89,12 +103,14 @@ export function filesIn(file: ConfFile): readonly ConfFile[] {
 
 /**
  * Undefined: it is no such file. Line numbers are those of the outer file where it has the text as it is.
+ * @returns also the fields by which it takes in other configs
  * @throws UsageError where it cannot be read, or the text of a file that matters is not in it
  */
-export function embeddedIn(text: string): readonly ConfFile[] | undefined {
+export function embeddedIn(text: string): (Provisioned & { readonly takesIn: readonly string[] }) | undefined {
   if (!holdsFiles(text)) return undefined
-  const { parsed, config } = configOf(text)
-  const { document, lines } = parsed
+  const parsed = documentOf(text, true)
+  const { document, lines, value } = parsed
+  const config = CONFIG.parse(typeof value === 'object' && !Array.isArray(value) ? { ...value } : {})
   /** The text, moved down to the lines where it stands. */
   const placed = (inner: string, ...path: readonly (string | number)[]): string => {
     const node = document.getIn(path, true)
@@ -145,29 +161,22 @@ export function embeddedIn(text: string): readonly ConfFile[] | undefined {
       maskBy(path, target).map((file) => ({ ...file, text: placed(file.text, 'storage', 'links', index, 'target') })),
     ),
   ]
-  return [...asSystemdReads([...stored, ...written, ...dropIns, ...filesOfFields(text, parsed)]), ...masks]
+  const files = [...asSystemdReads([...stored, ...written, ...dropIns, ...filesOfFields(text, parsed)]), ...masks]
+  return { files, zone: zoneOf(config), takesIn: othersTakenIn(config) }
 }
 
 /** Older tools write these fields though they are empty. */
-const othersTakenIn = (text: string): readonly string[] =>
-  Object.entries(configOf(text).config.ignition.config).flatMap(([how, others]) =>
+const othersTakenIn = ({ ignition }: z.infer<typeof CONFIG>): readonly string[] =>
+  Object.entries(ignition.config).flatMap(([how, others]) =>
     /"(?:inline|local|source)":"/.test(JSON.stringify(others)) ? how : [],
   )
 
-/** The time zone that the last of them to link one gives the machine. */
-export const zoneOf = (files: readonly ConfFile[]): string | undefined =>
-  files
-    .flatMap(({ text }) => (holdsFiles(text) ? configOf(text).config.storage.links : []))
+const zoneOf = ({ storage }: z.infer<typeof CONFIG>): string | undefined =>
+  storage.links
     .flatMap(({ path, target = '' }) =>
       path === '/etc/localtime' ? (/\/zoneinfo\/(.+)$/.exec(target)?.[1] ?? []) : [],
     )
     .findLast(isZone)
-
-function configOf(text: string) {
-  const parsed = documentOf(text, true)
-  const { value } = parsed
-  return { parsed, config: CONFIG.parse(typeof value === 'object' && !Array.isArray(value) ? { ...value } : {}) }
-}
 
 /** Drop-ins count in the order of their names, wherever they are listed. */
 function asSystemdReads(files: readonly ConfFile[]): readonly ConfFile[] {
