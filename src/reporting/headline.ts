@@ -8,6 +8,7 @@ import { heldIn } from './judged.ts'
 import { leftOut } from './left-out.ts'
 import { capital, count, spell, thousands } from './time-words.ts'
 import { tried } from './tried.ts'
+import { foremost } from './violations.ts'
 
 const LONGEST = 400
 
@@ -38,12 +39,8 @@ export function headline(result: RunResult): string {
   }
 }
 
-/** Of a find the promise that it was made small for: on the few machines that are left others may break by the way. */
-function violated({ judgement: { invariants }, origin }: RunResult): string {
-  const sought = invariants.filter(({ id }) => id === origin?.invariant)
-  for (const { verdict } of [...sought, ...invariants]) if (verdict.kind === 'violated') return verdict.violation.says
-  return 'A promise broke, but the judgement does not say which.'
-}
+const violated = (result: RunResult): string =>
+  foremost(result)?.says ?? 'A promise broke, but the judgement does not say which.'
 
 function harnessFault({ judgement, hunt }: RunResult): string {
   if (hunt?.missing) {

@@ -4,6 +4,7 @@
 import { leftOpen, NEVER_JUDGED } from './left-open.ts'
 import type { Find, HuntShare, HuntSummary, RunResult } from './result.ts'
 import { joinShares, missingOf } from './shares.ts'
+import { foremost } from './violations.ts'
 
 export interface Hunted {
   readonly hunt: HuntSummary
@@ -69,12 +70,11 @@ const failuresIn = ({ hunt, runs }: Hunted): readonly string[] =>
 /** Each find in brief. Runs that found nothing are left out. */
 export const findsOf = (runs: readonly RunResult[]): readonly Find[] =>
   runs.flatMap((run, index) => {
-    const { origin, schedule, judgement } = run
-    const broken = judgement.invariants.filter(({ verdict }) => verdict.kind === 'violated')
-    const one = broken.find(({ id }) => id === origin?.invariant) ?? broken[0]
-    if (origin?.fingerprint === undefined || one?.verdict.kind !== 'violated') return []
+    const { origin, schedule } = run
+    const one = foremost(run)
+    if (origin?.fingerprint === undefined || one === undefined) return []
     const { fingerprint, seed, run: number, times = 1 } = origin
-    const { says } = one.verdict.violation
+    const { says } = one
     const folder = index === 0 ? {} : { folder: `finds/${index + 1}-${one.id}` }
     return [{ fingerprint, invariant: one.id, says, seed, run: number, times, steps: schedule.steps.length, ...folder }]
   })

@@ -21,6 +21,17 @@ export interface ReportedViolation {
   readonly missing: number
 }
 
+/**
+ * The broken promise by which a run is told. Of a find the one that it was made small for: on the few machines that are left others
+ * may break by the way.
+ */
+export function foremost({ judgement, origin }: RunResult): Pick<ReportedViolation, 'id' | 'says'> | undefined {
+  const broken = judgement.invariants.flatMap(({ id, verdict }) =>
+    verdict.kind === 'violated' ? [{ id, says: verdict.violation.says }] : [],
+  )
+  return broken.find(({ id }) => id === origin?.invariant) ?? broken[0]
+}
+
 export function violations({ judgement, events }: RunResult): readonly ReportedViolation[] {
   const places = placesOf(events, new Set(namedIn(judgement)))
   const reported = (
