@@ -20,9 +20,7 @@ export function limitsIn(steps: readonly Step[]): Limits {
   const set = steps.filter((step) => step.do === 'set-max')
   const first = set.filter(
     (step) =>
-      'at' in step.when &&
-      step.when.at === 0 &&
-      (step.max > 0 || set.every((other) => other === step || other.group !== step.group)),
+      isAtBeginning(step) && (step.max > 0 || set.every((other) => other === step || other.group !== step.group)),
   )
   return Object.fromEntries(first.map(({ group, max }) => [group, max]))
 }
@@ -30,12 +28,11 @@ export function limitsIn(steps: readonly Step[]): Limits {
 /** Whether the schedule still sets them all. */
 export function keepsLimits({ steps }: Pick<Schedule, 'steps'>, limits: Limits = {}): boolean {
   return Object.entries(limits).every(([group, max]) =>
-    steps.some(
-      (step) =>
-        step.do === 'set-max' && step.group === group && step.max === max && 'at' in step.when && step.when.at === 0,
-    ),
+    steps.some((step) => step.do === 'set-max' && step.group === group && step.max === max && isAtBeginning(step)),
   )
 }
+
+const isAtBeginning = ({ when }: Step): boolean => 'at' in when && when.at === 0
 
 export const stepsFor = (limits: Limits = {}): readonly Step[] =>
   Object.entries(limits).map(([group, max]) => ({ when: { at: 0 }, do: 'set-max', group, max }))
