@@ -64,6 +64,8 @@ test('units that run containers answer again after whatever happens to their mac
   expect(new Set(of(events, 'reboot.started').map(({ machine }) => machine))).toEqual(new Set(machines))
   const answers = of(events, 'unit.answers')
   expect(new Set(answers.map(({ by }) => by))).toEqual(new Set([`port ${PORT}`]))
+  // what ExecStop= ends before a reboot has not ended by itself
+  expect(of(events, 'unit.down')[0]).toMatchObject({ asked: true })
   // a container of that name was left by the power cut, and was in nobody's way
   for (const unit of ['my-app@1.service', 'my-app@2.service']) {
     const last = answers.findLast((event) => event.unit === unit)
@@ -91,4 +93,5 @@ test('a unit that fails says why, in the words of whoever refused', async () => 
     'shell.service': 'no such luck',
     'missing.service': expect.stringContaining('/no/such/program'),
   })
+  expect(of(events, 'unit.down').filter(({ asked }) => asked)).toEqual([])
 }, 180_000)

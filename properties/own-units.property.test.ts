@@ -7,7 +7,7 @@ import type { Event, EventOf } from '../src/history/event.ts'
 import { reference } from '../src/machine/reference.ts'
 import { QUICK, QUICK_FLEET } from '../src/machine/tuning.ts'
 import type { AppSpec } from '../src/machine/app-spec.ts'
-import type { Schedule } from '../src/schedule/schedule.ts'
+import type { Schedule, Step } from '../src/schedule/schedule.ts'
 import { simWorld } from '../src/worlds/sim/sim-world.ts'
 import { fleetTopology } from './fleet-bench.ts'
 
@@ -16,7 +16,11 @@ const CUT_AT_MS = 8_000
 const service = (...lines: readonly string[]): string => ['[Service]', ...lines, ''].join('\n')
 
 /** What the world saw of the unit before the power cut and after it. */
-function seen(file: string, apps: Readonly<Record<string, AppSpec>> = {}): readonly (readonly Event[])[] {
+function seen(
+  file: string,
+  apps: Readonly<Record<string, AppSpec>> = {},
+  ...before: Step[]
+): readonly (readonly Event[])[] {
   const schedule: Schedule = {
     seatrial: 'schedule',
     version: 1,
@@ -26,6 +30,7 @@ function seen(file: string, apps: Readonly<Record<string, AppSpec>> = {}): reado
     apps,
     steps: [
       { when: { at: 0 }, do: 'start-unit', machine: 'm0', unit: 'shop@1.service', file },
+      ...before,
       { when: { at: CUT_AT_MS }, do: 'power-cut', machine: 'm0', forMs: 500 },
     ],
   }
@@ -82,6 +87,15 @@ test('a unit that works until the power goes once is found: the name of its cont
   const [, after = []] = seen(file)
   expect(last(file)).toEqual(['unit.answers', 'unit.down'])
   expect(after.filter(isUnits).at(-1)).toMatchObject({ how: 'exited with 125' })
+})
+
+test('an end by ExecStop= was asked for, and one that ExecStop= comes after was not', () => {
+  const ends = (start: string, ...steps: Step[]) => {
+    const [before = []] = seen(service(`ExecStart=${start}`, 'ExecStop=/usr/bin/docker stop shop-%i'), {}, ...steps)
+    return before.filter((event) => event.kind === 'unit.down').map(({ asked }) => asked)
+  }
+  expect(ends(RUN, { when: { at: 5_000 }, do: 'stop-unit', machine: 'm0', unit: 'shop@1.service' })).toEqual([true])
+  expect(ends('/bin/sleep 1')).toEqual([undefined])
 })
 
 describe('what a schedule knows of an app', () => {

@@ -91,7 +91,7 @@ export type UnitFact =
       readonly unit: string
       readonly process: string
       readonly how: string
-      /** It had been asked to end, whatever it made of that. Only the simulation sees it. */
+      /** It had been asked to end, whatever it made of that. */
       readonly asked?: true | undefined
     }
 

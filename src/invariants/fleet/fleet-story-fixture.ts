@@ -153,6 +153,13 @@ export class FleetStory extends LockStory {
     return this
   }
 
+  /** It was asked to end, and takes that well. */
+  endsAsAsked(unit: string, machine: MachineId): this {
+    const process = this.#processes.get(`${unit} ${machine}`) ?? ''
+    this.say('world', { kind: 'unit.down', machine, unit, process, how: 'exited with 0', asked: true })
+    return this
+  }
+
   /** What runs there answers from now on. */
   answers(unit: string, machine: MachineId): this {
     const process = this.#processes.get(`${unit} ${machine}`) ?? ''

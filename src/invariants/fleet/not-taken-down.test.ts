@@ -43,6 +43,25 @@ describe('not-taken-down', () => {
     expect(violatedBy(stopping(story).judged())).not.toContain('not-taken-down'),
   )
 
+  test.each(['stop', 'stop-sigterm'])(
+    'is violated by a %s that is noted only after the end that it asked for',
+    (sub) => {
+      const story = new FleetStory()
+        .create(DB, '[Service]\nExecStart=/usr/bin/app\nExecStop=/usr/bin/app stop\n')
+        .run(DB, 'm0')
+      story.endsAsAsked(DB, 'm0').shows(DB, 'm0', 'deactivating', sub)
+      breaks(story, 'not-taken-down', says)
+    },
+  )
+
+  test('judges a stop by its beginning, and not again when systemd goes on after the end', () => {
+    const story = running().set(DB, 'loaded').shows(DB, 'm0', 'deactivating', 'stop').wait(5_000)
+    const { invariants } = stopping(story.endsAsAsked(DB, 'm0')).judged()
+    expect(invariants.find(({ id }) => id === 'not-taken-down')).toMatchObject({
+      verdict: { kind: 'holds', judged: 1 },
+    })
+  })
+
   test('says nothing of one that systemd had started, and that is asked to run only a moment after its stop', () => {
     const story = stopping(new FleetStory().create(DB, service(), 'loaded').run(DB, 'm0'))
     expect(violatedBy(story.wait(200).set(DB, 'launched').judged())).not.toContain('not-taken-down')
@@ -54,12 +73,8 @@ describe('not-taken-down', () => {
     test('is violated by the SIGTERM that the world saw', () =>
       breaks(running().down(DB, 'm0'), 'not-taken-down', says))
 
-    test('and by the end of a process that was asked for it, and took it well', () => {
-      const story = running()
-      const { process } = story.events.findLast((event) => event.kind === 'unit.up')!
-      story.say('world', { kind: 'unit.down', machine: 'm0', unit: DB, process, how: 'exited with 0', asked: true })
-      breaks(story, 'not-taken-down', says)
-    })
+    test('and by the end of a process that was asked for it, and took it well', () =>
+      breaks(running().endsAsAsked(DB, 'm0'), 'not-taken-down', says))
 
     test.each<[string, FleetStory]>([
       ['the unit was not to run', running().set(DB, 'loaded')],

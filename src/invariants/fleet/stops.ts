@@ -34,8 +34,12 @@ export function* stopsIn(view: View): Generator<Stop> {
       (each) => !sharesId(view, each.machine) || each.machine === toldBy(event),
     )
     if (copy === undefined) continue
+    // systemd goes through the same states, and runs its ExecStop=, once the process has ended by itself or was killed, as the
+    // fence does. An end that was asked for may be noted before the stop that asked.
+    const { up, end } = copy
+    const isOver = end?.kind === 'unit.down' && end.at <= at && (told.has(copy) || !wasAsked(end))
     told.add(copy)
-    if (!endedFirst(copy, at)) yield { unit, hash, machine, up: copy.up, at, id }
+    if (!isOver) yield { unit, hash, machine, up, at, id }
   }
   for (const copy of copiesOf(view)) if (!told.has(copy)) yield* untold(view, copy)
 }
@@ -68,18 +72,12 @@ function startFailed(view: View, stop: Stop): boolean {
 /** What systemd shows while it stops a unit. */
 const STOPS: ReadonlySet<string> = new Set(['stop', 'stop-sigterm'])
 
-const ASKED_TO_END = 'killed by SIGTERM'
-
-/**
- * Whether nobody stopped it: systemd goes through the same states, and runs its ExecStop=, once the process has ended by itself
- * or was killed, as the fence does. One that is asked to end does so later, or in the same millisecond by SIGTERM.
- */
-const endedFirst = ({ end }: Copy, at: number): boolean =>
-  end?.kind === 'unit.down' && end.at <= at && end.how !== ASKED_TO_END
+/** In a history that does not say who was asked, only the signal tells. */
+const wasAsked = ({ asked, how }: EventOf<'unit.down'>): boolean => asked === true || how === 'killed by SIGTERM'
 
 /** A machine that goes down tells of no stop any more, however long that takes. So one that is off later is left out. */
 function* untold(view: View, { unit, machine: host, up, end }: Copy): Generator<Stop> {
-  if (end?.kind !== 'unit.down' || !(end.asked === true || end.how === ASKED_TO_END)) return
+  if (end?.kind !== 'unit.down' || !wasAsked(end)) return
   const [machine, file] = [fleetIdOf(view, host), unitOf(view, unit, up.hash)]
   if (machine === undefined || file === undefined || offOf(view, machine).hasBetween(end.at, Infinity)) return
   if (isLeftAlone(view, file)) yield { unit, hash: up.hash, machine, up, at: end.at, id: end.id }

@@ -48,7 +48,7 @@ interface Process {
   answers: Answering
   /** Requests that wait until it begins or stops to answer. */
   asking: readonly Reply[]
-  /** Its manager has sent it a SIGTERM. */
+  /** Its manager has sent it a SIGTERM, or has begun its unit's ExecStop=. */
   asked?: true
   /** Undefined while it is alive. */
   exit?: Exit
@@ -180,6 +180,8 @@ export class SimProcesses {
     }
     this.#processes.set(process.id, process)
     if (role === 'main') this.#observer.up(process.id, command)
+    if (role === 'stop')
+      for (const other of this.#processes.values()) if (other.command.unit === unit) other.asked = true
     program.begin() // whoever hears of the start may ask at once whether it answers
     reply.answer(ok(process.id))
   }

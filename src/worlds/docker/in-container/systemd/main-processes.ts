@@ -14,10 +14,15 @@ export interface MainProcess {
   /** As systemd gives it, in microseconds since 1970: no two processes of a unit have the same. */
   readonly startedAt: number
   readonly ended: boolean
+  /** systemd began to stop its unit while it ran. */
+  readonly asked?: true
 }
 
 /** How a process has ended, as waitid(2) tells. */
 const EXITED = 1
+
+/** systemd runs ExecStop=, or has sent the signal. It goes through both after an end that nobody asked for, too. */
+const STOPS: ReadonlySet<unknown> = new Set(['stop', 'stop-sigterm'])
 
 export class MainProcesses {
   readonly #machine: MachineId
@@ -40,6 +45,13 @@ export class MainProcesses {
 
   /** @param hash of the file from which the unit runs */
   hear(unit: UnitName, hash: string, properties: Properties): void {
+    this.#hearOfProcess(unit, hash, properties)
+    // Only the order tells a stop from an end: the state is noted when it is heard, which may be after the time of the end.
+    const running = this.running(unit)
+    if (running && STOPS.has(properties['SubState'])) this.#last.set(unit, { ...running, asked: true })
+  }
+
+  #hearOfProcess(unit: UnitName, hash: string, properties: Properties): void {
     const { ExecMainStartTimestamp: start, ExecMainExitTimestamp: exit } = properties
     if (typeof start !== 'number' || typeof exit !== 'number' || start === 0) return
     const machine = this.#machine
@@ -52,7 +64,8 @@ export class MainProcesses {
     if (exit < start || process.ended) return
     this.#last.set(unit, { ...process, ended: true })
     const how = howEnded(Number(properties['ExecMainCode']), Number(properties['ExecMainStatus']))
-    this.#say({ kind: 'unit.down', machine, unit, process: process.id, how }, exit / 1_000)
+    const { id, asked } = process
+    this.#say({ kind: 'unit.down', machine, unit, process: id, how, ...(asked && { asked }) }, exit / 1_000)
   }
 }
 

@@ -20,7 +20,8 @@ describe('main processes', () => {
   function bench() {
     const told: string[] = []
     const processes = new MainProcesses('m0', 3, (fact: UnitFact | ServiceFact, at) => {
-      told.push(`${at} ${fact.kind} ${'process' in fact ? fact.process : ''} ${'how' in fact ? fact.how : ''}`.trim())
+      const how = fact.kind === 'unit.down' ? `${fact.how} ${fact.asked ? 'as asked' : ''}` : ''
+      told.push(`${at} ${fact.kind} ${'process' in fact ? fact.process : ''} ${how}`.trim())
     })
     const hear = (start: number, exit = 0, code = 0, status = 0): void =>
       processes.hear(A, 'h', {
@@ -52,6 +53,29 @@ describe('main processes', () => {
     hear(1_000, 2_000, 1)
     expect(told).toEqual(['1 unit.up 3.1', '2 unit.down 3.1 exited with 0'])
   })
+
+  test.each(['stop', 'stop-sigterm'])(
+    'one was asked to end if %s came before its end, and not if after',
+    (SubState) => {
+      const { processes, told, hear } = bench()
+      hear(1_000)
+      processes.hear(A, 'h', { SubState })
+      hear(1_000, 2_000, 1)
+      hear(3_000, 2_000, 1)
+      hear(3_000, 4_000, 1)
+      processes.hear(A, 'h', { SubState })
+      hear(5_000, 4_000, 1)
+      processes.hear(A, 'h', {
+        ...{ SubState, ExecMainStartTimestamp: 5_000, ExecMainExitTimestamp: 6_000 },
+        ...{ ExecMainCode: 1, ExecMainStatus: 0 },
+      })
+      expect(told.filter((line) => line.includes('unit.down'))).toEqual([
+        '2 unit.down 3.1 exited with 0 as asked',
+        '4 unit.down 3.2 exited with 0',
+        '6 unit.down 3.3 exited with 0',
+      ])
+    },
+  )
 })
 
 test('a failure is told once for each start, with the last words of that run', async () => {
