@@ -2,16 +2,14 @@
 // simulation the same means the same history, to the byte.
 
 import { basename, dirname, join } from 'node:path'
-import { violatedBy } from '../../harness/judge.ts'
-import type { Judgement } from '../../invariants/verdict.ts'
-import type { RunResult } from '../../reporting/result.ts'
 import type { ExitCode } from '../exit.ts'
 import { RECORD, runAt, startsAs } from '../run-files.ts'
 import { ownPromises } from '../own-promises.ts'
+import { compare, whyNotAgain } from '../replayed.ts'
 import { statOf } from '../read-text.ts'
 import { show } from '../show.ts'
 import { refuseWithoutItsPromises, restOfHunt } from '../stored-head.ts'
-import { platformBeside, platformOf, readRun, type StoredRun } from '../stored-run.ts'
+import { platformBeside, platformOf, readRun } from '../stored-run.ts'
 import { paint, print, warn } from '../terminal.ts'
 import { runCommand, runSchedule, type RunOptions } from './run.ts'
 
@@ -38,23 +36,7 @@ export async function replayCommand(given: string, options: ReplayOptions): Prom
   const { result, written } = await runSchedule(before.schedule, before.id ?? path, { ...options, ...on, world })
   const code = show(result, written, options.json === true)
   if (options.json !== true) print(`${paint.dim('replay')}   ${compare(before, result, statOf(beside) !== undefined)}`)
+  for (const line of whyNotAgain(before, result, dirname(written.report))) warn(`${paint.yellow('mind')}     ${line}`)
   for (const line of rest) warn(`${paint.yellow('hunt')}     ${line}`)
   return code
 }
-
-function compare(before: StoredRun, now: RunResult, hasEnded: boolean): string {
-  const is = wordsOf(now.judgement)
-  const was = before.judgement && wordsOf(before.judgement)
-  const verdict =
-    was === undefined
-      ? `${is}${hasEnded ? '' : '; the run before was killed'}`
-      : was === is
-        ? `the same verdict as before (${is})`
-        : `another verdict: was ${was}, is ${is}`
-  if (before.world !== 'sim' || now.world !== 'sim') return verdict
-  const events = was === undefined ? now.events.slice(0, before.events.length) : now.events
-  const bytes = JSON.stringify(before.events) === JSON.stringify(events)
-  return `${verdict}, ${bytes ? 'the same history to the byte' : 'another history'}`
-}
-
-const wordsOf = (judgement: Judgement): string => `${judgement.verdict} ${violatedBy(judgement).join(', ')}`.trim()
