@@ -56,6 +56,11 @@ describe('update.conf', () => {
     ['REBOOT_WINDOW_START=4:00pm\nREBOOT_WINDOW_LENGTH=1h', /^1 .*read as 4:00.* → write REBOOT_WINDOW_START=16:00$/],
     ['REBOOT_WINDOW_START=Sunday 4:00\nREBOOT_WINDOW_LENGTH=1h', /^1 .* → write REBOOT_WINDOW_START="Sun 04:00"$/],
     ['REBOOT_WINDOW_START=4:00\nREBOOT_WINDOW_LENGTH=60', /^2 .* → write REBOOT_WINDOW_LENGTH=60m$/],
+    [
+      'REBOOT_WINDOW_START=4:00\nREBOOT_WINDOW_LENGTH=0',
+      /^2 .*is open for no time.* → write REBOOT_WINDOW_LENGTH=1h, or /,
+    ],
+    ['REBOOT_WINDOW_START=4:00\nREBOOT_WINDOW_LENGTH=0h0m', /^2 .*is open for no time/],
     ['REBOOT_WINDOW_START=4:00\nREBOOT_WINDOW_LENGTH=24h', /^2 .* → write REBOOT_WINDOW_LENGTH=23h59m$/],
     ['REBOOT_WINDOW_START=4:00\nREBOOT_WINDOW_LENGTH=2:30', /^2 .* → write REBOOT_WINDOW_LENGTH=2h30m$/],
     [

@@ -95,12 +95,19 @@ function lengthRemarks(start: Written, line: Written): readonly Remark[] {
   const text = read(line)
   const scanned = scannedStart(read(start))
   const why = problemOf(problemOf(scanned, '0s') === undefined ? scanned : '0:00', text)
-  if (why === undefined) return []
+  if (why === undefined) return parseGoDuration(text) === 0 ? [ofNoLength(line)] : []
   const says = `has no usable length in ${line.key} (${why}): ${NEVER}`
   return [
     { ...at(line), says, remedy: `write ${line.key}=${lengthMeant(text, /^[a-z]/i.test(scanned))}`, nature: 'refused' },
   ]
 }
+
+/** locksmithd takes it, and whoever writes it may mean "no window" as well as "never". */
+const ofNoLength = (line: Written): Remark => ({
+  ...at(line),
+  says: `has ${line.key}=${read(line)}: the window is open for no time`,
+  remedy: `write ${line.key}=1h, or remove the window to reboot at any time, or write REBOOT_STRATEGY=off`,
+})
 
 function lengthMeant(text: string, weekly: boolean): string {
   const [, hours, minutes] = /^(\d+):(\d+)$/.exec(text) ?? []
