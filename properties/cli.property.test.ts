@@ -156,6 +156,14 @@ describe('the command line', () => {
       /none\.ts: its default export is no platform/,
     ],
     [
+      'a platform for containers in the simulation',
+      () => {
+        const module = "export default { name: 'mine', *proveBoot() {}, *lockDaemon() {}, programs: { etcd: '3.5.0' } }"
+        return ['run', 'talk/tripledouble', '--platform', file('real.ts', module)]
+      },
+      /"mine" has programs that run in containers only: play schedules with --world docker$/,
+    ],
+    [
       'an invariant that is none',
       () => ['hunt', '--invariant', 'nope'],
       /there is no invariant "nope", expected one of/,

@@ -6,6 +6,7 @@ import { goalsMissed, violatedBy } from '../../harness/judge.ts'
 import type { RunResult } from '../../reporting/result.ts'
 import type { Schedule } from '../../schedule/schedule.ts'
 import { withUnits } from '../../schedule/with-units.ts'
+import { PlatformUnfit } from '../../worlds/platform-unfit.ts'
 import { type ContainerFlags, refuseWithoutCompose } from '../containers/flags.ts'
 import { type ExitCode, UsageError } from '../exit.ts'
 import { readSchedule } from '../files.ts'
@@ -74,6 +75,9 @@ export async function runSchedule(schedule: Schedule, called: string, options: R
       signal: interrupt.signal,
       onProgress: (text) => line.say(text),
     })
+  } catch (error) {
+    // as in a hunt: the simulation has refused it before anything was started
+    throw world === 'sim' && error instanceof PlatformUnfit ? new UsageError(error.message, { cause: error }) : error
   } finally {
     line.stop()
   }
