@@ -76,7 +76,8 @@ async function runChaos(hunts: Promise<Tally>): Promise<readonly Tally[]> {
   using _priority = raisePriority() // for all that runs side by side
   // a trial waits half of its time; with more than two at once the machines in them are late for each other
   const [chaos] = await Promise.all([runJest(['--selectProjects', 'chaos', '--maxWorkers', '2']), hunts])
-  // a client looks every 50 ms, seeded bugs have their races to win, and Go's compiler takes all processors
+  // a client looks every 50 ms, a seeded bug that keeps machines waiting is blamed on a busy host,
+  // and Go's compiler takes all processors
   return [chaos, await runJest(['--selectProjects', 'alone', '--runInBand'])]
 }
 

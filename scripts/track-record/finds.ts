@@ -1,12 +1,10 @@
 // After how many schedules and how long a hunt finds each seeded bug, and how small it makes what it found.
 
-import { spawn } from 'node:child_process'
 import { hash } from 'node:crypto'
-import { availableParallelism } from 'node:os'
-import { text } from 'node:stream/consumers'
 import { huntToTheEnd } from '../../properties/hunts.ts'
 import { seededBugs } from '../../platforms/seeded-bugs/index.ts'
 import type { SeededBug } from '../../platforms/seeded-bugs/seeded-bug.ts'
+import { ofEachBug } from './shares.ts'
 
 const SEEDS = [1, 2, 3]
 
@@ -36,28 +34,10 @@ function find({ platform, caughtBy, pace, updates, fleet = 'never', withinRuns }
 
 type Finds = readonly (Find | null)[]
 
-/** Every so many bugs, as JSON: the share of one process. */
-export function printShare(share: number, of: number): void {
-  const mine = seededBugs.flatMap((bug, index) => (index % of === share ? [{ bug, index }] : []))
-  const found = mine.map(({ bug, index }) => {
-    const finds = SEEDS.map((seed) => find(bug, seed))
-    console.error(`${bug.platform.name}: ${cells(finds, ({ runs }) => String(runs))}`)
-    return [index, finds] as const
-  })
-  console.log(JSON.stringify(found))
-}
-
-/** Hunts on all cores, a process for each. */
-async function huntAll(): Promise<ReadonlyMap<number, Finds>> {
-  const cores = availableParallelism()
-  const [, main = ''] = process.argv
-  const shares = Array.from({ length: cores }, async (_, share) => {
-    const child = spawn(process.execPath, [main, '--share', `${share}/${cores}`], {
-      stdio: ['ignore', 'pipe', 'inherit'],
-    })
-    return JSON.parse(await text(child.stdout)) as [number, Finds][]
-  })
-  return new Map((await Promise.all(shares)).flat())
+function findsOf(bug: SeededBug): Finds {
+  const finds = SEEDS.map((seed) => find(bug, seed))
+  console.error(`${bug.platform.name}: ${cells(finds, ({ runs }) => String(runs))}`)
+  return finds
 }
 
 const cells = (finds: Finds, show: (found: Find) => string): string =>
@@ -69,9 +49,9 @@ const seconds = (value: number): string => (value < 10 ? value.toFixed(1) : Stri
 
 /** The top of the page. */
 export async function measuredFinds(): Promise<string> {
-  const found = await huntAll()
+  const found = await ofEachBug(findsOf)
   const rows = seededBugs.map((bug, index) => {
-    const finds = found.get(index) ?? []
+    const finds = found[index] ?? []
     const columns = [
       ...[bug.platform.name, bug.caughtBy, bug.seenIn, cells(finds, ({ runs }) => String(runs))],
       cells(finds, (each) => seconds(each.seconds)),
@@ -81,14 +61,14 @@ export async function measuredFinds(): Promise<string> {
     ]
     return `| ${columns.join(' | ')} |`
   })
-  const all = [...found.values()].flat()
+  const all = found.flat()
   const times = all.flatMap((each) => (each ? [each.seconds] : []))
   const within = (limit: number): string => `${times.filter((time) => time <= limit).length} within ${limit} s`
   return `# Track record
 
 Each of ${seededBugs.length} seeded bugs (\`platforms/seeded-bugs\`) is hunted from the seeds ${SEEDS.join(', ')}, the first by its test, on one core each.
 In each cell: the three seeds. Of ${all.length} hunts ${times.length} found their bug, ${within(1)}, ${within(10)}, ${within(60)}.
-The finds of ${[...found.values()].filter((finds) => minimaOf(finds) === 1).length} bugs end in one schedule, byte for byte; \`-- --minima\` measures that from more seeds.
+The finds of ${found.filter((finds) => minimaOf(finds) === 1).length} bugs end in one schedule, byte for byte; \`-- --minima\` measures that from more seeds.
 Written by \`npm run track-record\` on Node ${process.version}.
 
 | seeded bug | caught by | seen in | found in schedule | after seconds | shrunk in seconds | steps then | different schedules |

@@ -1,0 +1,33 @@
+// Something is measured of each seeded bug on all cores: the command is started again for each core, with its share of the bugs.
+
+import { spawn } from 'node:child_process'
+import { availableParallelism } from 'node:os'
+import { text } from 'node:stream/consumers'
+import { seededBugs } from '../../platforms/seeded-bugs/index.ts'
+import type { SeededBug } from '../../platforms/seeded-bugs/seeded-bug.ts'
+
+type Measure<T> = (bug: SeededBug) => T | Promise<T>
+
+/**
+ * What `measure` gives for each seeded bug, in their order. In a process that has a share it prints that as JSON, and never returns.
+ */
+export async function ofEachBug<T>(measure: Measure<T>): Promise<readonly T[]> {
+  const share = /^(\d+)\/(\d+)$/.exec(process.argv.at(-1) ?? '')
+  if (share) return printShare(measure, Number(share[1]), Number(share[2]))
+  const cores = availableParallelism()
+  const shares = Array.from({ length: cores }, async (_, index) => {
+    const child = spawn(process.execPath, [...process.argv.slice(1), '--share', `${index}/${cores}`], {
+      stdio: ['ignore', 'pipe', 'inherit'],
+    })
+    return JSON.parse(await text(child.stdout)) as [number, T][]
+  })
+  const measured = (await Promise.all(shares)).flat()
+  return measured.toSorted(([one], [other]) => one - other).map(([, each]) => each)
+}
+
+async function printShare<T>(measure: Measure<T>, share: number, of: number): Promise<never> {
+  const measured: [number, T][] = []
+  for (const [index, bug] of seededBugs.entries()) if (index % of === share) measured.push([index, await measure(bug)])
+  await new Promise((written) => process.stdout.write(JSON.stringify(measured), written))
+  process.exit()
+}
