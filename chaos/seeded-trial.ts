@@ -2,14 +2,14 @@
 
 import { fileURLToPath } from 'node:url'
 import type { SeededBug } from '../platforms/seeded-bugs/seeded-bug.ts'
-import { huntToTheEnd } from '../properties/hunts.ts'
+import { huntFor, huntToTheEnd } from '../properties/hunts.ts'
 import { runTrial, type Tried } from '../src/harness/trial.ts'
 import type { Schedule } from '../src/schedule/schedule.ts'
 import { dockerWorld } from '../src/worlds/docker/docker-world.ts'
 
-export function smallestOf({ platform, caughtBy, pace, updates, fleet = 'never', withinRuns }: SeededBug): Tried {
-  const found = huntToTheEnd({ platform, pace, updates, fleet, seed: 1, maxRuns: withinRuns, invariant: caughtBy })
-  if (found.kind !== 'found') throw new Error(`${platform.name}: ${found.kind} after ${found.tally.runs} runs`)
+export function smallestOf(bug: SeededBug): Tried {
+  const found = huntToTheEnd(huntFor(bug, 1))
+  if (found.kind !== 'found') throw new Error(`${bug.platform.name}: ${found.kind} after ${found.tally.runs} runs`)
   return found.minimal
 }
 

@@ -8,16 +8,15 @@ import { cluster } from '../src/schedule/arbitrary.ts'
 import { fleetTimes } from '../src/schedule/fleet-arbitrary.ts'
 import type { Step } from '../src/schedule/schedule.ts'
 import { simWorld } from '../src/worlds/sim/sim-world.ts'
-import { huntToTheEnd } from './hunts.ts'
+import { huntFor, huntToTheEnd } from './hunts.ts'
 
 // The last needs four steps: no plain story shows it.
 test.each(['cas-left-out', 'released-at-start', 'waits-ever-longer'])(
   'what three seeds find of %s ends in one schedule, byte for byte',
   (name) => {
-    const { platform, caughtBy, pace, updates, withinRuns } = seededBugs.find((bug) => bug.platform.name === name)!
+    const bug = seededBugs.find(({ platform }) => platform.name === name)!
     const finds = [1, 2, 3].flatMap((seed) => {
-      const options = { platform, pace, updates, seed, fleet: 'never' as const, maxRuns: withinRuns }
-      const found = huntToTheEnd({ ...options, invariant: caughtBy })
+      const found = huntToTheEnd(huntFor(bug, seed))
       return found.kind === 'found' ? [found] : []
     })
     expect(finds).toHaveLength(3)

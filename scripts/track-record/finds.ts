@@ -1,7 +1,7 @@
 // After how many schedules and how long a hunt finds each seeded bug, and how small it makes what it found.
 
 import { hash } from 'node:crypto'
-import { huntToTheEnd } from '../../properties/hunts.ts'
+import { huntFor, huntToTheEnd } from '../../properties/hunts.ts'
 import { seededBugs } from '../../platforms/seeded-bugs/index.ts'
 import type { SeededBug } from '../../platforms/seeded-bugs/seeded-bug.ts'
 import { ofEachBug } from './shares.ts'
@@ -19,8 +19,8 @@ interface Find {
 }
 
 /** Null: not found within the schedules that the tests give it. */
-function find({ platform, caughtBy, pace, updates, fleet = 'never', withinRuns }: SeededBug, seed: number) {
-  const found = huntToTheEnd({ platform, pace, updates, fleet, seed, maxRuns: withinRuns, invariant: caughtBy })
+function find(bug: SeededBug, seed: number) {
+  const found = huntToTheEnd(huntFor(bug, seed))
   if (found.kind !== 'found') return null
   const { run, tally, shrink, minimal } = found
   return {

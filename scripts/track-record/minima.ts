@@ -3,7 +3,7 @@
 //   npm run track-record -- --minima --seeds 10 --only 'lock|units'
 import { parseArgs } from 'node:util'
 import type { SeededBug } from '../../platforms/seeded-bugs/seeded-bug.ts'
-import { huntToTheEnd } from '../../properties/hunts.ts'
+import { huntFor, huntToTheEnd } from '../../properties/hunts.ts'
 
 interface Minima {
   readonly finds: number
@@ -15,15 +15,11 @@ interface Minima {
 }
 
 /** Shrinks what each seed finds of the bug. */
-function minimaOf(
-  { platform, caughtBy, pace, updates, fleet = 'never', withinRuns }: SeededBug,
-  seeds: number,
-): Minima {
+function minimaOf(bug: SeededBug, seeds: number): Minima {
   const ends = new Map<string, number>()
   const times: number[] = []
   for (let seed = 1; seed <= seeds; seed++) {
-    const options = { platform, pace, updates, fleet, seed, maxRuns: withinRuns, invariant: caughtBy }
-    const found = huntToTheEnd(options, processorMs)
+    const found = huntToTheEnd(huntFor(bug, seed), processorMs)
     if (found.kind !== 'found') continue
     const text = JSON.stringify(found.minimal.schedule)
     ends.set(text, (ends.get(text) ?? 0) + 1)
