@@ -19,7 +19,7 @@ const common = {
           transform: { verbatimModuleSyntax: true },
         },
         module: { type: 'es6' },
-        sourceMaps: 'inline',
+        sourceMaps: true, // beside the code: inline they would be read with it by every test file
       },
     ],
   },

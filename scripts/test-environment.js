@@ -3,6 +3,9 @@
 
 import vm from 'node:vm'
 import { TestEnvironment } from 'jest-environment-node'
+import { keepCompiledCode } from './test-code-cache.js'
+
+keepCompiledCode()
 
 export default class PlainGlobals extends TestEnvironment {
   constructor(config, context) {
