@@ -275,6 +275,27 @@ describe('judge', () => {
     expect(judge({ ...schedule, topology: { machines } }, andStarved(events)).verdict).toBe('violated')
   })
 
+  test('what must never happen is a violation on a starved host too, and what came late beside it is left open', () => {
+    const late = events.flatMap(unmoved)
+    const crashed = {
+      ...late.at(-1)!,
+      source: 'updates.1',
+      kind: 'program.crashed',
+      machine: 'm0',
+      program: 'agent',
+      stack: 'TypeError: no',
+    } as const
+    const starved = { ...late.at(-1)!, kind: 'machine.starved', machine: 'm0', waitedMs: 900, ofMs: 1000 } as const
+    expect(violatedBy(judge(schedule, renumber([...late, crashed])))).toContain('reboots-happen')
+    const judgement = judge(schedule, renumber([...late, crashed, starved]))
+    expect(judgement.verdict).toBe('violated')
+    expect(violatedBy(judgement)).toEqual(['no-crash'])
+    expect(judgement.invariants.find(({ id }) => id === 'reboots-happen')?.verdict).toEqual({
+      kind: 'undecided',
+      why: 'it did not come about in time, but m0 waited for a processor for 900 of 1000 ms',
+    })
+  })
+
   test('an empty history is a harness fault, not a pass', () =>
     expect(judge(schedule, []).verdict).toBe('harness-fault'))
 })

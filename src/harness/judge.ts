@@ -1,7 +1,7 @@
 // Judges a history. A pure function: the same judge serves a run that has just ended and a file of last month.
 
 import type { Event } from '../history/event.ts'
-import { assumptions } from '../invariants/assumptions.ts'
+import { assumptions, starvation } from '../invariants/assumptions.ts'
 import { type Goal, goals } from '../invariants/goals.ts'
 import { invariants } from '../invariants/index.ts'
 import { held, type Invariant } from '../invariants/invariant.ts'
@@ -24,9 +24,9 @@ export interface OwnPromises {
 /** @param tried a setting alone will do; what a schedule expects of its units is taken into account */
 export function judge(tried: Setting | Schedule, events: readonly Event[], own: OwnPromises = {}): Judgement {
   const view = viewOf(tried, events, 'steps' in tried ? expectedOf(tried) : undefined)
-  const judged = judgeInvariants(view, [...invariants, ...(own.invariants ?? [])])
+  const judged = despiteTheHost(view, judgeInvariants(view, [...invariants, ...(own.invariants ?? [])]))
   const verdict = worst(judged)
-  const late = judged.some(({ nature, verdict: { kind } }) => nature === 'liveness' && kind === 'violated')
+  const late = judged.some(isLate)
   const assumed = assumptions.map(({ id, says, broken }) => {
     const why = broken(view, { hold: verdict === 'holds', late })
     return why ? { id, says, broken: why } : { id, says }
@@ -58,6 +58,16 @@ function judgeInvariants(view: View, promises: readonly Invariant[]): readonly I
     ...about,
     verdict: left.has(about.id) ? held(0) : verdictOf(view),
   }))
+}
+
+const isLate = ({ nature, verdict }: InvariantVerdict): boolean => nature === 'liveness' && verdict.kind === 'violated'
+
+/** A starved host may be why something came late, which must not hide that something happened that never may. */
+function despiteTheHost(view: View, judged: readonly InvariantVerdict[]): readonly InvariantVerdict[] {
+  const starved = starvation(view)
+  if (!starved || worst(judged.filter((each) => !isLate(each))) !== 'violated') return judged
+  const verdict = { kind: 'undecided', why: `it did not come about in time, but ${starved.why}` } as const
+  return judged.map((each) => (isLate(each) ? { ...each, verdict } : each))
 }
 
 function worst(verdicts: readonly InvariantVerdict[]): 'holds' | 'violated' | 'undecided' {

@@ -50,15 +50,7 @@ export const assumptions: readonly Assumption[] = [
   {
     id: 'host-kept-up',
     says: 'Where something did not happen in time, the host had not left the machines waiting for its processors.',
-    broken: (view, { late }) => {
-      if (!late) return undefined
-      const settle = view.phases.get('settle')
-      const starved = eventsOf(view, 'machine.starved').filter(({ at }) => settle === undefined || at >= settle.at)
-      const worst = starved.toSorted((a, b) => b.waitedMs - a.waitedMs)[0]
-      if (worst === undefined) return undefined
-      const { machine, waitedMs, ofMs, id } = worst
-      return { why: `${machine} waited for a processor for ${waitedMs} of ${ofMs} ms`, events: [id] }
-    },
+    broken: (view, { late }) => (late ? starvation(view) : undefined),
   },
   {
     id: 'faults-witnessed',
@@ -103,6 +95,16 @@ export const assumptions: readonly Assumption[] = [
     },
   },
 ]
+
+/** The longest that a machine waited for a processor while the cluster was to come to rest. */
+export function starvation(view: View): Broken | undefined {
+  const settle = view.phases.get('settle')
+  const starved = eventsOf(view, 'machine.starved').filter(({ at }) => settle === undefined || at >= settle.at)
+  const worst = starved.toSorted((a, b) => b.waitedMs - a.waitedMs)[0]
+  if (worst === undefined) return undefined
+  const { machine, waitedMs, ofMs, id } = worst
+  return { why: `${machine} waited for a processor for ${waitedMs} of ${ofMs} ms`, events: [id] }
+}
 
 /** Whether a crash of the platform ended the run: then the harness is not to blame for what is missing after it. */
 const isCut = (view: View): boolean => eventsOf(view, 'program.crashed').some(({ final }) => final === true)
