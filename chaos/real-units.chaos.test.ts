@@ -95,3 +95,12 @@ test('a unit that fails says why, in the words of whoever refused', async () => 
   })
   expect(of(events, 'unit.down').filter(({ asked }) => asked)).toEqual([])
 }, 180_000)
+
+test('systemd says why where it is alone in knowing, and nothing on the machine has written a line yet', async () => {
+  const file = '[Service]\nEnvironmentFile=/etc/web.env\nExecStart=/usr/bin/app\n'
+  const schedule = scheduleOf(1, [{ when: { at: 0 }, do: 'start-unit', machine: 'm0', unit: 'web.service', file }])
+  await using world = dockerWorld()
+  const { recording, judgement } = await runTrial(world, schedule, reference)
+  expect(of(recording.events, 'unit.failed')).toMatchObject([{ says: expect.stringContaining('environment files') }])
+  expect(judgement.verdict).toBe('undecided')
+}, 180_000)

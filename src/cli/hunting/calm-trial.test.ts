@@ -1,7 +1,10 @@
 import { expect, test } from '@jest/globals'
+import { runTrialNow } from '../../harness/trial.ts'
+import { reference } from '../../machine/reference.ts'
 import { QUICK } from '../../machine/tuning.ts'
 import { cluster } from '../../schedule/arbitrary.ts'
-import { notRunning } from './calm-trial.ts'
+import { simWorld } from '../../worlds/sim/sim-world.ts'
+import { idleTrial, notRunning, whyIdle } from './calm-trial.ts'
 
 const topology = { machines: cluster({ both: 3 }).machines.map((spec) => ({ ...spec, fleet: { metadata: {} } })) }
 const web = { name: 'web@.service', text: '[Service]\nExecStart=/usr/bin/app\n' }
@@ -34,4 +37,20 @@ test('a unit that fails is named with the variables that it lacks, unless it nee
   const unitFiles = [web, served('a.service', '-m ${MEMORY} -e A=$${B} -e C=$D $OPTIONS')]
   expect(notRunning({ unitFiles })?.why).toMatch(/^a\.service failed .*"-m" flag.* \(not set: MEMORY, OPTIONS\)$/)
   expect(notRunning({ unitFiles, needNotRun: ['a.service'] })).toBeUndefined()
+})
+
+test.each([
+  ['on machines of their own', {}],
+  ['on members of the store', { topology, tuning: QUICK }],
+])('a unit that does not come back after a power cut is shown with that, %s', (_, own) => {
+  const run = 'ExecStart=/usr/bin/docker run --name web nginx\nExecStopPost=/usr/bin/docker rm -f web\n'
+  const idle = (lines: string, without: 'power-cut'[] = []) =>
+    idleTrial({ ...own, without, unitFiles: [{ name: 'web.service', text: `[Service]\n${lines}` }] }, (schedule) =>
+      runTrialNow(simWorld, schedule, reference),
+    )
+  const tried = idle(run)!
+  expect(tried.schedule.name).toBe('after-a-power-cut')
+  expect(whyIdle(tried)).toMatch(/^web\.service had run, and is down in the end: .* name "\/web" is already in use/)
+  expect(idle(run, ['power-cut'])).toBeUndefined()
+  expect(idle(`ExecStartPre=-/usr/bin/docker rm web\n${run}`)).toBeUndefined()
 })

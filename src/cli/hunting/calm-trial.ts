@@ -1,19 +1,20 @@
-// Of a hunt with one's own units: do they run at all? Schedules in which one does not are undecided, and those that do not start it
-// hold, which would be the hunt's verdict.
+// Of a hunt with one's own units: do they run at all, and again after a power cut? Schedules in which one does not are undecided, and
+// those that do not start it hold, which would be the hunt's verdict.
 
 import { instancesOf, ownUnits } from '../../actions/unit-pool.ts'
 import type { DrawnUnit } from '../../actions/units-arbitrary.ts'
+import type { HuntOptions } from '../../harness/hunt.ts'
 import { runTrialNow, type Tried } from '../../harness/trial.ts'
 import { steadyState } from '../../invariants/fleet/steady-state.ts'
 import { whyNotRun } from '../../invariants/fleet/why-not-run.ts'
 import { eventsOf } from '../../invariants/history/kinds.ts'
 import { type View, viewOf } from '../../invariants/history/view.ts'
 import { reference } from '../../machine/reference.ts'
-import type { Topology } from '../../machine/topology.ts'
+import { fleetOf, machineOf, type Topology } from '../../machine/topology.ts'
 import { REALISTIC } from '../../machine/tuning.ts'
 import { cluster } from '../../schedule/arbitrary.ts'
 import { inZones, withFleetTimesIfNeeded } from '../../schedule/fleet-arbitrary.ts'
-import type { Schedule } from '../../schedule/schedule.ts'
+import type { Schedule, Step } from '../../schedule/schedule.ts'
 import { withUnits } from '../../schedule/with-units.ts'
 import { simWorld } from '../../worlds/sim/sim-world.ts'
 import type { OwnCluster } from '../topologies.ts'
@@ -30,10 +31,31 @@ const MOST_WORKERS = 16
 /** So long a unit may take to start, where it is on its way at the end of the cluster's own time: a long job, a large image. */
 const SLOW_START_MS = 30 * 60_000
 
-type Given = Partial<OwnCluster> & Pick<Schedule, 'name'>
+type Given = Partial<OwnCluster> & Pick<Schedule, 'name'> & Pick<HuntOptions, 'without'>
+
+/** The plainest run in which a unit does not run, or does not come back; undefined: there is none. */
+export function idleTrial<Run extends Tried>(own: Given, play: (schedule: Schedule) => Run): Run | undefined {
+  const calm = calmTrial(own, play)
+  if (calm === undefined || whyIdle(calm) !== undefined) return calm
+  if (own.without?.includes('power-cut')) return undefined
+  const cut = play({ ...withPowerCut(calm), name: named(own, 'after-a-power-cut') })
+  return whyIdle(cut) === undefined ? undefined : cut
+}
+
+/** All at once, so that no unit can go elsewhere: each begins again among what it has left behind. */
+function withPowerCut({ schedule, recording: { endedAt: at } }: Tried): Schedule {
+  const { topology, tuning, steps } = schedule
+  const forMs = tuning.callTimeoutMs
+  const cuts = fleetOf(topology)
+    .filter((machine) => machineOf(topology, machine)?.spare !== true)
+    .map((machine): Step => ({ when: { at }, do: 'power-cut', machine, forMs }))
+  return { ...schedule, tuning: { ...tuning, stormMs: at + 2 * forMs }, steps: [...steps, ...cuts] }
+}
+
+const named = ({ name }: Given, what: string): string => (name === undefined ? what : `${name.slice(0, 100)}-${what}`)
 
 /** Starts all units without any fault. Undefined: there are none, or no machines for them. */
-export function calmTrial<Run extends Tried>(own: Given, play: (schedule: Schedule) => Run): Run | undefined {
+function calmTrial<Run extends Tried>(own: Given, play: (schedule: Schedule) => Run): Run | undefined {
   const calm = calmSchedule(own)
   if (calm === undefined) return undefined
   const tried = play(calm)
@@ -48,8 +70,7 @@ function calmSchedule(own: Given): Schedule | undefined {
   const topology = own.topology ?? clusterFor(unitFiles)
   const setting = withFleetTimesIfNeeded({ topology, tuning, startsAt, apps })
   const expect = needNotRun.length > 0 && { expect: { violated: [], notRunning: needNotRun } }
-  const name = own.name === undefined ? 'without-faults' : `${own.name.slice(0, 100)}-without-faults`
-  const calm = { seatrial: 'schedule', version: 1, name, seed: 1, steps: [] } as const
+  const calm = { seatrial: 'schedule', version: 1, name: named(own, 'without-faults'), seed: 1, steps: [] } as const
   return withUnits({ ...calm, ...setting, ...expect }, unitFiles)
 }
 

@@ -24,7 +24,7 @@ import { ownPromises } from '../own-promises.ts'
 import { PlatformUnfit } from '../../worlds/platform-unfit.ts'
 import { loadPlatform } from '../platforms.ts'
 import { boundedSim, guardProcess, straysHappen } from '../subject.ts'
-import { calmTrial, whyIdle } from './calm-trial.ts'
+import { idleTrial, whyIdle } from './calm-trial.ts'
 import type { Quiet } from './news.ts'
 import { type Shard, Shared } from './shared.ts'
 
@@ -164,9 +164,9 @@ async function work({ job, cells }: ThreadData): Promise<void> {
     const batch = shared.takeBatch()
     if (batch === undefined || (await lookAt(batch))) break
   }
-  const own = doubtful ? { ...doubtful, ...unitsBrought(doubtful) } : job
-  const tried = told.size === 0 && !shared.stopped ? calmTrial(own, (calm) => hunter.play(calm)) : undefined
-  if (tried && whyIdle(tried) !== undefined) tell({ kind: 'idle', tried })
+  const own = doubtful ? { ...doubtful, ...unitsBrought(doubtful), without: job.without } : job
+  const tried = told.size === 0 && !shared.stopped ? idleTrial(own, (schedule) => hunter.play(schedule)) : undefined
+  if (tried) tell({ kind: 'idle', tried })
   if (path !== undefined) await straysHappen()
   const orders = parentPort && on(parentPort, 'message')
   tell({ kind: 'done' })

@@ -3,35 +3,31 @@ import { decide } from '../../fleet/placement/decide.ts'
 import { desiredOn } from '../../fleet/placement/desired.ts'
 import { nameInfo } from '../../fleet/unit-file/names.ts'
 import type { Unit } from '../../fleet/unit.ts'
-import type { EventOf, MachineId } from '../../history/event.ts'
-import { type ActiveTime, activeTimesOf } from './active-times.ts'
-import { byFleetId, timelinesOf } from './by-subject.ts'
+import { activeTimesOf } from './active-times.ts'
+import { ranFrom, START_MS } from './has-run.ts'
 import { held, type Invariant, undecided } from '../invariant.ts'
 import { eventsAmong, eventsOf } from '../history/kinds.ts'
-import { isLeaving } from '../history/leaving.ts'
+import { leftDown } from './left-down.ts'
+import { loneTrigger } from './lone-trigger.ts'
 import { memoised } from '../history/memo.ts'
 import { clock } from '../history/clock.ts'
 import { registryDuring, registryOf } from './registry-history.ts'
 import type { RegistryVersion } from './registry-version.ts'
 import { canAnswer, servingOf } from './serving.ts'
-import { Spans } from '../history/spans.ts'
-import type { Reboot, View } from '../history/view.ts'
+import type { View } from '../history/view.ts'
 import { conditionOf } from '../rules/conditions.ts'
 import { isSilent } from './silence.ts'
 import { whyNotRun } from './why-not-run.ts'
 
-/** How long systemd lets a start take, unless the unit file says otherwise (DefaultTimeoutStartSec). */
-const START_MS = 90_000
-
 /**
- * Promises about a unit say nothing if it never ran, so the verdict is then undecided. It is never a violation: whether an
+ * Promises about a unit say nothing if it never ran or did not come back, so the verdict is then undecided. It is never a violation: whether an
  * app runs is up to its owner. Units that need not run are named in the schedule (`expect.notRunning`). A unit that no
  * machine can take is excused as long as others run.
  */
 export const steadyState: Invariant = {
   id: 'steady-state',
   promise:
-    'Every unit that was started and has a place has run, and answered where it can: before the first reboot or fault, if there was time.',
+    'Every unit that was started and has a place has run, and answered where it can: before the first reboot or fault, if there was time, and again after the last.',
   nature: 'liveness',
   cases: 'unit',
   judge(view) {
@@ -99,13 +95,27 @@ function* refused(view: View): Generator<string> {
 
 function whatIsMissing(view: View, { name, unit, since }: Started): readonly string[] {
   if (nameInfo(name)?.kind === 'template') return [`${name} is a template: only its instances run`]
+  const lone = loneTrigger(view, unit)
+  if (lone !== undefined) return [`${name} ${lone}`]
   const from = steadyFrom(view, unit)
-  if (from === undefined) return hadItsTime(view, name) ? [`${name} ${whyNotRun(view, name)}${unmet(view, unit)}`] : []
+  if (from === undefined) return hadItsTime(view, name) ? [`${name} ${whyNotSteady(view, unit)}`] : []
+  const down = leftDown(view, name)
+  if (down) return [`${name} had run, and is down in the end: it ${whyNotRun(view, name, down)}`]
   const disturbed = firstDisturbance(view)
   if (disturbed - since < START_MS || from <= disturbed || !couldRun(view, name, disturbed)) return []
   return [
     `${name} ran and answered only from ${clock(from)} on, after the first reboot or fault at ${clock(disturbed)}`,
   ]
+}
+
+/** Of one that ran, what failed later, as its stop may have, is not the reason. */
+function whyNotSteady(view: View, unit: Unit): string {
+  const ran = ranFrom(view, unit)
+  const time = activeTimesOf(view)
+    .get(unit.name)
+    ?.find(({ from }) => from.at === ran)
+  if (time) return `${time.end ? 'ran' : 'runs'} on ${time.from.machine} and has not answered`
+  return `${whyNotRun(view, unit.name)}${unmet(view, unit)}`
 }
 
 function unmet(view: View, unit: Unit): string {
@@ -163,54 +173,3 @@ const answeringOf = memoised((view) => {
   const answering = servingOf(view, (unit) => canAnswer(view, unit))
   return Map.groupBy(answering, ({ unit }) => unit)
 })
-
-/**
- * When the unit first ran properly. A daemon that exits by itself counts only if it stayed up longer than a start may take:
- * one in a restart loop is active now and then, perhaps even when its machine goes down.
- */
-function ranFrom(view: View, { name, options }: Unit): number | undefined {
-  const times = activeTimesOf(view).get(name) ?? []
-  const done = times.find(({ from }) => from.sub === 'exited')
-  if (done) return done.from.at
-  if (options.some((option) => option.name === 'Type' && option.value === 'oneshot')) return exitedWell(view, name)
-  const alone = new Set(times.filter((time) => endedByItself(view, time)))
-  const longest = [...alone].reduce((most, time) => Math.max(most, lasted(time)), 0)
-  return times.find((time) => lasted(time) >= START_MS || (!alone.has(time) && lasted(time) > longest))?.from.at
-}
-
-const lasted = ({ from, end }: ActiveTime): number => (end?.at ?? Infinity) - from.at
-
-/** Whether the unit ended although it was still to run there and its machine did not go down. */
-function endedByItself(view: View, { from: { unit, machine, hash }, end }: ActiveTime): boolean {
-  if (end?.kind !== 'unit.state') return false
-  const isWanted = registryDuring(view, end.at, end.at).every(({ jobs }) => {
-    const job = jobs.get(unit)
-    const isHere = job?.target === machine || job?.unit?.requirements.global === true
-    return isHere && job?.targetState === 'launched' && job.unit?.hash === hash
-  })
-  return isWanted && !isTakenDown(view, end)
-}
-
-/** A machine that reboots or is shut down stops its units, and nobody else wanted that. */
-function isTakenDown(view: View, { machine, at }: EventOf<'unit.state'>): boolean {
-  const reboots = rebootsOn(view).get(machine)?.around(at)
-  return reboots?.next().done === false || isLeaving(view, shutdownsOf(view, machine).firstFrom(at), at)
-}
-
-const rebootsOn = memoised((view): ReadonlyMap<MachineId | undefined, Spans<Reboot>> => {
-  const groups = Map.groupBy(view.reboots, (reboot) => byFleetId(reboot, view))
-  const spansOf = (reboots: readonly Reboot[]): Spans<Reboot> =>
-    new Spans(
-      reboots,
-      ({ started }) => started.at,
-      ({ ended }) => ended?.at ?? Infinity,
-    )
-  return new Map([...groups].map(([id, reboots]) => [id, spansOf(reboots)]))
-})
-
-const shutdownsOf = timelinesOf('machine.off', (off, view) =>
-  off.why === 'shutdown' ? byFleetId(off, view) : undefined,
-)
-
-const exitedWell = (view: View, name: string): number | undefined =>
-  eventsOf(view, 'unit.down').find(({ unit, how }) => unit === name && how === 'exited with 0')?.at

@@ -3,12 +3,21 @@
 import type { EventOf } from '../../history/event.ts'
 import { eventsOf } from '../history/kinds.ts'
 import type { View } from '../history/view.ts'
+import { byFleetId } from './by-subject.ts'
 import { KILLED } from './copies.ts'
+import type { Stay } from './has-run.ts'
 
-/** The half of a sentence that follows the unit's name. */
-export function whyNotRun(view: View, unit: string): string {
+/**
+ * The half of a sentence that follows the unit's name.
+ * @param stay absent: anywhere, at any time
+ */
+export function whyNotRun(view: View, unit: string, stay?: Stay): string {
+  const counts = (event: EventOf<(typeof WITNESSES)[number]>): boolean =>
+    event.unit === unit &&
+    (stay === undefined ||
+      (event.at >= stay.since && 'machine' in event && (byFleetId(event, view) ?? event.machine) === stay.machine))
   const last = <K extends (typeof WITNESSES)[number]>(kind: K): EventOf<K> | undefined =>
-    eventsOf(view, kind).findLast((event) => 'unit' in event && event.unit === unit)
+    eventsOf(view, kind).findLast(counts)
   const failed = last('unit.failed')
   if (failed) return failedWords(failed)
   const task = last('unit.task-failed')

@@ -38,10 +38,16 @@ export function tiesOf(unit: Unit): Readonly<Record<Tie, readonly UnitName[]>> {
   for (const [relation, names] of Object.entries(relations)) {
     for (const tie of MEANS[relation as Relation]) ties[tie].push(...names) // its keys are relations
   }
-  const [section, option] = namesItsService(unit.name)
-  if (section !== undefined) ties.starts.push(triggered(unit.name, settings.last(section, [option], expand)))
+  const service = triggeredBy(unit)
+  if (service !== undefined) ties.starts.push(service)
   known.set(unit, ties)
   return ties
+}
+
+/** The unit that a timer, a path or a socket is there to start; undefined: it is none of these. */
+export function triggeredBy({ name, options }: Unit): UnitName | undefined {
+  const [section, option] = namesItsService(name)
+  return section && triggered(name, new Settings(options).last(section, [option], specifiersOf(name, {})))
 }
 
 /** Where a unit that is there to start another one may say which. */

@@ -147,7 +147,7 @@ export class ServiceUnit implements UnitRun {
   *#refuse(): Program<Result> {
     const { result, says } = this.#last
     const failed = result === 'success' ? 'start-limit-hit' : result
-    yield* this.#unit.around.failed(failed, says === '' ? TOO_OFTEN : `${says}, and ${TOO_OFTEN}`)
+    yield* this.#unit.around.failed(failed, says === '' ? TOO_OFTEN : `${says.replace(/\.$/, '')}, and ${TOO_OFTEN}`)
     return failed
   }
 

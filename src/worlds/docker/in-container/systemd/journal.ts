@@ -37,6 +37,9 @@ export async function lastWords(systemd: SystemdHandle, unit: UnitName, since: n
 /** Lines of the `docker` command that do not explain a failure: usage hints, and the progress of a pull. */
 const SAYS_NOTHING = /^See '.* --help'\.$|^[0-9a-f]{12}: /
 
+/** What systemd says last of any unit that fails, after the reason. */
+const OF_EVERY_FAILURE = /: Failed with result '|^Failed to start /
+
 /** Of the entries of a journal the last of the unit's own words; where it has said nothing, systemd's. */
 export function tellingWords(entries: readonly string[], since: number): string {
   const parsed = entries
@@ -45,6 +48,7 @@ export function tellingWords(entries: readonly string[], since: number): string 
   const words = (of: readonly Entry[]): readonly string[] =>
     of.map(({ MESSAGE }) => String(MESSAGE).trim()).filter((line) => line !== '' && !SAYS_NOTHING.test(line))
   const own = words(parsed.filter(({ SYSLOG_IDENTIFIER: who }) => who !== 'systemd'))
-  const told = own.length > 0 ? own : words(parsed)
+  const reasons = words(parsed).filter((line) => !OF_EVERY_FAILURE.test(line))
+  const told = [own, reasons].find((lines) => lines.length > 0) ?? words(parsed)
   return told.slice(-KEPT_LINES).join('\n').slice(0, KEPT_CHARACTERS)
 }

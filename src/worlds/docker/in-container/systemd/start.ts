@@ -24,6 +24,8 @@ export function startSystemd({ spec, tuning, units }: Pick<PodConfig, 'spec' | '
   }
   for (const [path, text] of Object.entries(files)) put(path, text)
   put('/etc/systemd/system.conf.d/machine.conf', managerConfig(tuning))
+  // systemd writes to the journal only while that runs, and may be the only one who knows why a unit did not start
+  enable('systemd-journald.service')
   // an engine that has containers is started with the boot; any other on first use
   if (existsSync(join(ENGINE_DATA, 'image'))) enable('docker.service')
   const arguments_ = ['--pid', '--fork', '--mount-proc', '--propagation', 'unchanged', '/lib/systemd/systemd']
