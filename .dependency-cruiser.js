@@ -51,7 +51,7 @@ const rooms = [
   },
   {
     room: 'containers',
-    code: ['runtime/(?:json|random)\\.ts', 'schedule/duration-text\\.ts', 'machine/meant\\.ts'],
+    code: ['runtime/(?:json|meant|random)\\.ts', 'schedule/duration-text\\.ts'],
     npm: ['fast-check', 'zod', 'yaml'],
     why: "people's own containers are tried without a cluster: what happens to them is data, and who does it is given",
   },
@@ -81,7 +81,7 @@ const rooms = [
   })),
   {
     room: 'schedule',
-    code: ['actions', 'faults', 'machine', 'updates', 'runtime/(?:json|random)\\.ts'],
+    code: ['actions', 'faults', 'machine', 'updates', 'runtime/(?:json|meant|random)\\.ts'],
     types: ['steps', 'history'],
     npm: ['fast-check', 'zod'],
     why: 'a schedule is data: it is drawn, shrunk and stored without being run',

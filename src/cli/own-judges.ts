@@ -9,7 +9,7 @@ import { goals } from '../invariants/goals.ts'
 import type { View } from '../invariants/history/view.ts'
 import { invariants } from '../invariants/index.ts'
 import { type Counted, type Invariant, violated } from '../invariants/invariant.ts'
-import { suggestion } from '../machine/meant.ts'
+import { suggestion } from '../runtime/meant.ts'
 import { stackOf } from './exit.ts'
 
 const VERDICT = z.discriminatedUnion('kind', [

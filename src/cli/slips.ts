@@ -3,7 +3,7 @@
 
 import { goals } from '../invariants/goals.ts'
 import { invariants } from '../invariants/index.ts'
-import { suggestion } from '../machine/meant.ts'
+import { suggestion } from '../runtime/meant.ts'
 import type { Schedule } from '../schedule/schedule.ts'
 import { slipsIn } from '../schedule/slips.ts'
 import { UsageError } from './exit.ts'

@@ -4,7 +4,7 @@
 import { z } from 'zod'
 import type { ActionStep } from '../actions/index.ts'
 import type { FaultStep } from '../faults/index.ts'
-import { suggestion } from '../machine/meant.ts'
+import { suggestion } from '../runtime/meant.ts'
 import type { Setting } from '../machine/setting.ts'
 import type { Topology } from '../machine/topology.ts'
 import { kinds, namedBy, notApplicable } from './kinds.ts'

@@ -3,7 +3,7 @@
 // small may name a group whose machines it could do without.
 
 import { writtenIn } from '../machine/conf/written.ts'
-import { closestName } from '../machine/meant.ts'
+import { closestName } from '../runtime/meant.ts'
 import { groupsOf, type Topology } from '../machine/topology.ts'
 import { CHANNEL_ORDER } from '../updates/rollout/catalogue.ts'
 import { referencesIn } from './kinds.ts'

@@ -1,7 +1,7 @@
 // What is wrong with a file, in the words of its schema: the place, what was expected there, and what the field is for.
 
 import type { z } from 'zod'
-import { suggestion } from '../machine/meant.ts'
+import { suggestion } from '../runtime/meant.ts'
 import { fieldsBelow, jsonSchemaOf, schemasAt } from './schema-walk.ts'
 
 interface WrongField {

@@ -1,6 +1,6 @@
 // `hunt --without`: the kinds of step that somebody has typed.
 
-import { suggestion } from '../../machine/meant.ts'
+import { suggestion } from '../../runtime/meant.ts'
 import { kinds } from '../../schedule/kinds.ts'
 import type { Step } from '../../schedule/schedule.ts'
 import { UsageError } from '../exit.ts'

@@ -4,7 +4,7 @@
 // Flatcar's manual, "Reboot strategies on updates".
 
 import { isNode } from 'yaml'
-import { suggestion } from '../../machine/meant.ts'
+import { suggestion } from '../../runtime/meant.ts'
 import type { ConfFile } from '../../updates/engine/update-conf-text.ts'
 import { UsageError } from '../exit.ts'
 import type { documentOf } from '../yaml.ts'

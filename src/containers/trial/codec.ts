@@ -2,7 +2,7 @@
 // the place, and what was expected there.
 
 import { z } from 'zod'
-import { suggestion } from '../../machine/meant.ts'
+import { suggestion } from '../../runtime/meant.ts'
 import { JsonInvalid, parseJson } from '../../runtime/json.ts'
 import type { ContainerFault } from '../contract.ts'
 import { durationSchema, durationText } from './duration.ts'

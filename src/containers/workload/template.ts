@@ -1,7 +1,7 @@
 // A test template: a folder of executables whose names say when each may run, by the naming of Antithesis.
 // https://antithesis.com/docs/test_templates/test_composer_reference/
 
-import { closestName } from '../../machine/meant.ts'
+import { closestName } from '../../runtime/meant.ts'
 import { RandomStream } from '../../runtime/random.ts'
 
 /** Longer prefixes do not begin with shorter ones, so the order does not matter. */

@@ -1,7 +1,7 @@
 // A timer, a path or a socket whose service is on another machine, or nowhere. systemd refuses to start it and it stays inactive; the
 // simulation lets it wait, for nothing. Source: systemd, unit_test_trigger_loaded and socket_start.
 
-import { isOnEveryMachine } from '../../fleet/manager/machine-units.ts'
+import { isOnEveryMachine } from '../../fleet/manager/read/machine-units.ts'
 import { Settings } from '../../fleet/manager/read/settings.ts'
 import type { Unit } from '../../fleet/unit.ts'
 import type { View } from '../history/view.ts'

@@ -10,7 +10,7 @@ import {
 } from '../../fleet/fleet-conf.ts'
 import { GoDurationInvalid, parseGoDuration } from '../../locksmith/go-duration.ts'
 import type { ConfFile } from '../../updates/engine/update-conf-text.ts'
-import { closestName } from '../meant.ts'
+import { closestName } from '../../runtime/meant.ts'
 import { type Checked, inOrder, type Row } from './checked.ts'
 import type { Remark } from './remark.ts'
 import { MARK } from './written.ts'

@@ -1,7 +1,7 @@
 // What zincati makes of its files.
 
 import type { ConfFile } from '../../updates/engine/update-conf-text.ts'
-import { closestName } from '../meant.ts'
+import { closestName } from '../../runtime/meant.ts'
 import { isZone } from '../window.ts'
 import { type Checked, inOrder } from './checked.ts'
 import type { Remark } from './remark.ts'

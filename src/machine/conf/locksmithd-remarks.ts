@@ -3,7 +3,7 @@
 import { GoDurationInvalid, parseGoDuration } from '../../locksmith/go-duration.ts'
 import { parseWindow, scannedStart, WindowInvalid } from '../../locksmith/window.ts'
 import { type Environment, LOCKSMITHD_STRATEGIES, variable, WINDOW_KEYS } from './locksmithd.ts'
-import { closestName } from '../meant.ts'
+import { closestName } from '../../runtime/meant.ts'
 import type { Remark } from './remark.ts'
 import type { Written } from './written.ts'
 

@@ -2,7 +2,7 @@
 
 import { DISABLED, isServer, UPDATE_ENGINE_KEYS } from '../../updates/engine/update-conf.ts'
 import { CHANNEL_ORDER } from '../../updates/rollout/catalogue.ts'
-import { closestName, suggestion } from '../meant.ts'
+import { closestName, suggestion } from '../../runtime/meant.ts'
 import { LOCKSMITHD_KEYS } from './locksmithd.ts'
 import { etcdRemarks, strategyRemarks, windowRemarks } from './locksmithd-remarks.ts'
 import { LOCKSMITHD, misread, plain, UPDATE_ENGINE } from './misread.ts'

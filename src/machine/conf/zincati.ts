@@ -4,7 +4,7 @@
 // Source: zincati 0.0.30, src/config/{fragments,inputs}.rs, src/strategy, src/weekly/utils.rs, src/identity/mod.rs.
 
 import type { ConfFile } from '../../updates/engine/update-conf-text.ts'
-import { closestName } from '../meant.ts'
+import { closestName } from '../../runtime/meant.ts'
 import type { Remark } from './remark.ts'
 import { parseToml, TomlInvalid, type TomlKind, type TomlValue } from './toml.ts'
 

@@ -4,7 +4,7 @@
 
 import { nameInfo } from '../../unit-file/names.ts'
 import type { UnitName } from '../../unit.ts'
-import { isOnEveryMachine } from '../machine-units.ts'
+import { isOnEveryMachine } from './machine-units.ts'
 import type { Settings } from './settings.ts'
 import type { Expand } from './specifiers.ts'
 

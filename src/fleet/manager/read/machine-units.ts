@@ -2,7 +2,7 @@
 //
 // Source: systemd.special(7); the units that came with CoreOS.
 
-import type { UnitName } from '../unit.ts'
+import type { UnitName } from '../../unit.ts'
 
 /** Each has to be there on a real machine, too: those that it does not bring itself, as units that do nothing. */
 const MACHINE_UNITS: readonly UnitName[] = [
