@@ -2,6 +2,7 @@
 // until they are interrupted.
 
 import { randomInt } from 'node:crypto'
+import { setTimeout as pause } from 'node:timers/promises'
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import type { Port } from '../../runtime/host.ts'
 import type { Kernel } from '../../runtime/kernel.ts'
@@ -49,18 +50,27 @@ export interface Serving<Server extends Served> {
   readonly open: (options: HttpOptions) => Promise<Server>
   /** What to say of it besides its address. */
   readonly lines: (server: Server) => readonly string[]
+  /**
+   * Asked before it serves, and again every second while etcd does not answer.
+   * @returns why etcd could not be asked
+   * @throws UsageError where it must not serve
+   */
+  readonly admit?: (run: Run) => Promise<string | undefined>
   /** Done beside the serving, once it has begun. */
   readonly begun?: (run: Run) => Promise<void>
 }
 
+const ASK_AGAIN_MS = 1_000
+
 /** Serves until it is interrupted, which is how a server ends well. */
 export async function serve<Server extends Served>(
   options: ServingOptions,
-  { what, open, lines, begun }: Serving<Server>,
+  { what, open, lines, admit, begun }: Serving<Server>,
 ): Promise<ExitCode> {
   using interrupt = new Interrupt()
   const onCrash = (error: unknown): void => warn(stackOf(error))
   return await onEtcd(options, async ({ kernel, store, endpoints, run }) => {
+    let unasked = await admit?.(run)
     await using server = await open({
       kernel,
       store,
@@ -75,6 +85,11 @@ export async function serve<Server extends Served>(
     const { signal } = interrupt
     const ended = new Promise((resolve) => signal.addEventListener('abort', resolve, { once: true }))
     void begun?.(run).catch(onCrash)
+    if (unasked !== undefined) warn(`etcd does not answer (${unasked}): nothing is offered until it does`)
+    while (unasked !== undefined && !signal.aborted) {
+      await Promise.race([ended, pause(ASK_AGAIN_MS, undefined, { ref: false })])
+      if (!signal.aborted) unasked = await admit?.(run)
+    }
     if (!signal.aborted) await ended
     return EXIT.holds
   })

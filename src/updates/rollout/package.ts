@@ -87,6 +87,6 @@ const isSha1 = (text: string): boolean => /^[A-Za-z0-9+/]{27}=$/.test(text)
 const isSize = (size: number): boolean => Number.isSafeInteger(size) && size > 0
 /** Clients append it to the URL as it is. */
 const isFileName = (name: string): boolean => /^[^\s\p{C}/?#][^\s\p{C}?#]{0,199}$/u.test(name)
-const isWebUrl = (url: string): boolean =>
+export const isWebUrl = (url: string): boolean =>
   /^https?:\/\/[^\s\p{C}]+$/iu.test(url) && url.length <= 2000 && URL.canParse(url)
 const shown = (text: string): string => text.slice(0, 100)

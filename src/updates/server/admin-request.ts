@@ -20,11 +20,18 @@ export function* handleAdmin(path: string, body: Json): Program<AdminAnswer> {
   if (operation === undefined) return { status: 404, body: `There is nothing to do at '${path.slice(0, 50)}'.` }
   try {
     const asked = new Body(body)
-    return yield* operation(asked, keysOf(asked.architecture()))
+    const doing = operation(asked, keysOf(asked.architecture()))
+    const unread = asked.unread() // all is read by now, and nothing is done yet
+    return withUnread(yield* doing, unread)
   } catch (error) {
     if (error instanceof BodyInvalid) return { status: 400, body: error.message }
     throw error
   }
+}
+
+function withUnread(answer: AdminAnswer, unread: readonly string[]): AdminAnswer {
+  if (unread.length === 0 || typeof answer.body !== 'string') return answer
+  return { ...answer, body: `${answer.body} Fields without effect: ${unread.join(', ').slice(0, 200)}.` }
 }
 
 const OPERATIONS: Readonly<Record<string, (body: Body, keys: Keys) => Program<AdminAnswer>>> = {

@@ -31,6 +31,12 @@ describe('an operator', () => {
     expect(bench.admin('instances', { track: 'alpha' }).body).toMatchObject([{ machine: 'm0', status: 'Undefined' }])
   })
 
+  test('is told of fields that mean nothing', () =>
+    expect(new UpdateBench().admin('publish', published('2.0.0', { notes: 'x', dryRun: true }))).toEqual({
+      status: 200,
+      body: '2.0.0 is on alpha. Fields without effect: notes, dryRun.',
+    }))
+
   test.each<[string, Json, number, string]>([
     ['publish', published('3.0.0', { channel: 'none' }), 404, 'no channel none'],
     ['publish', published('2.0.0', { size: 7 }), 409, 'other bytes'],
@@ -38,6 +44,14 @@ describe('an operator', () => {
     ['promote', { version: '2.0.0' }, 400, "'channel'"],
     ['publish', published('3.0.0', { size: '7' }), 400, "'size'"],
     ['publish', [], 400, 'object'],
+    ['publish', published('3.0.0', { architecture: 'arm64' }), 400, "did you mean 'arch'"],
+    ['withdraw', { version: '2.0.0', Arch: 'arm64' }, 400, "did you mean 'arch'"],
+    ['publish', published('3.0.0', { URL: 'http://a/' }), 400, "did you mean 'url'"],
+    ['publish', published('3.0.0', { pakages: [] }), 400, "did you mean 'packages'"],
+    ['publish', published('3.0.0', { packages: [{ name: 'a', size: 1, SHA256: '' }] }), 400, "did you mean 'sha256'"],
+    ['publish', published('3.0.0', { url: 'http://a/', urls: ['http://b/'] }), 400, 'one of them'],
+    ['instances', { track: 'alhpa' }, 404, 'no group alhpa'],
+    ['activity', { track: 'alhpa' }, 404, 'no group alhpa'],
     ['policy', { track: 'alpha', policy: { speed: 1 } }, 400, "'speed'"],
     ['policy', { track: 'alpha', policy: null }, 400, "'policy'"],
     ['policy', { track: 'none', policy: {} }, 404, 'no group none'],

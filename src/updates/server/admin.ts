@@ -4,7 +4,7 @@
 import type { Json } from '../../runtime/wire.ts'
 import { type Program, random, sleep } from '../../runtime/operation.ts'
 import { prefixEnd, range, txn } from '../../store/contract.ts'
-import type { Catalogue, CatalogueChange } from '../rollout/catalogue.ts'
+import { type Catalogue, type CatalogueChange, groupOf } from '../rollout/catalogue.ts'
 import { encodeCatalogue } from '../rollout/catalogue-codec.ts'
 import { decodeInstance } from './instance-codec.ts'
 import { type Keys, keysOf } from './keys.ts'
@@ -60,14 +60,14 @@ export function* showCatalogue(keys: Keys): Program<AdminAnswer> {
 
 /** The machines of a track, in the order of their keys. */
 export const listInstances = (keys: Keys, track: string): Program<AdminAnswer> =>
-  list(keys.instances(track), (key, document) => {
+  list(keys, track, keys.instances(track), (key, document) => {
     decodeInstance(key, document)
     return JSON.parse(document) as Json
   })
 
 /** What happened in a track, oldest first; the log forgets what is long ago. */
 export const activity = (keys: Keys, track: string): Program<AdminAnswer> =>
-  list(keys.activities(track), (_, document) => parsedOrText(document))
+  list(keys, track, keys.activities(track), (_, document) => parsedOrText(document))
 
 /** Nothing is decided by the log, so a line that cannot be read is shown as it is. */
 function parsedOrText(document: string): Json {
@@ -78,9 +78,19 @@ function parsedOrText(document: string): Json {
   }
 }
 
-function* list(prefix: string, read: (key: string, document: string) => Json): Program<AdminAnswer> {
+function* list(
+  keys: Keys,
+  track: string,
+  prefix: string,
+  read: (key: string, document: string) => Json,
+): Program<AdminAnswer> {
   const found = yield* range({ key: prefix, rangeEnd: prefixEnd(prefix) })
   if (found.kind !== 'ok') return unavailable(found.reason)
+  if (found.value.kvs.length === 0) {
+    const known = yield* readCatalogue(keys)
+    if (known.kind === 'read' && !groupOf(known.catalogue, track))
+      return { status: 404, body: `There is no group ${track}.` }
+  }
   try {
     return { status: 200, body: found.value.kvs.map(({ key, value }) => read(key, value)) }
   } catch (error) {

@@ -1,6 +1,7 @@
 // The JSON body of an operator's request, read field by field.
 
 import { type Architecture, architectureNamed, USUAL } from '../architecture.ts'
+import { closestName } from '../../runtime/meant.ts'
 import type { Json } from '../../runtime/wire.ts'
 import { type Policy, policyProblem, SEEDED_POLICY } from '../rollout/policy.ts'
 import { isName } from './keys.ts'
@@ -12,6 +13,9 @@ export class BodyInvalid extends Error {
 
 export class Body {
   readonly #fields: Readonly<Record<string, unknown>>
+  /** The names that were asked for, whether it has them or not. */
+  readonly #known = new Set<string>()
+  readonly #inner: Body[] = []
 
   constructor(body: Json) {
     const isObject = typeof body === 'object' && body !== null && !Array.isArray(body)
@@ -52,7 +56,9 @@ export class Body {
   objects(field: string): readonly Body[] {
     const value = this.#own(field)
     if (!Array.isArray(value)) throw new BodyInvalid(`The field '${field}' must be a list of objects.`)
-    return value.map((each) => new Body(each as Json))
+    const bodies = value.map((each) => new Body(each as Json))
+    this.#inner.push(...bodies)
+    return bodies
   }
 
   texts(field: string): readonly string[] {
@@ -81,7 +87,23 @@ export class Body {
     return value
   }
 
+  /**
+   * The fields that nobody has asked for. Clients may send more than is read here, so they are no error.
+   * @throws BodyInvalid where one is likely meant for a field that is missing: the request would do something else
+   */
+  unread(): readonly string[] {
+    const others = Object.keys(this.#fields).filter((field) => !this.#known.has(field))
+    const missing = [...this.#known].filter((field) => !Object.hasOwn(this.#fields, field))
+    for (const field of others) {
+      const meant =
+        field.toLowerCase() === 'architecture' ? missing.find((each) => each === 'arch') : closestName(field, missing)
+      if (meant !== undefined) throw new BodyInvalid(`There is no field '${field}': did you mean '${meant}'?`)
+    }
+    return [...new Set([...others, ...this.#inner.flatMap((body) => body.unread())])]
+  }
+
   #own(field: string): unknown {
+    this.#known.add(field)
     return Object.hasOwn(this.#fields, field) ? this.#fields[field] : undefined
   }
 }

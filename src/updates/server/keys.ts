@@ -19,6 +19,9 @@ export interface Keys {
 
 const PREFIX = 'seatrial.updates/'
 
+/** Which application all the rest is of. */
+export const APPLICATION_KEY = `${PREFIX}application`
+
 /** Of all tracks. */
 export const ROLLOUTS_PREFIX = `${PREFIX}rollouts/`
 

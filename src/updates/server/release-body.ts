@@ -1,13 +1,16 @@
 // A release as an operator publishes it, in JSON. Hashes may be written as `sha1sum` and `sha256sum` print them.
 
 import type { Package, PackageFile } from '../rollout/package.ts'
-import type { Body } from './body.ts'
+import { type Body, BodyInvalid } from './body.ts'
 
 /** @throws BodyInvalid for a field of the wrong type; what it says is judged where it is published. */
 export function releaseIn(body: Body): Package {
   const [version, size, sha256] = [body.text('version'), body.number('size'), hash(body.text('sha256'))]
   const [signature, name, url] = [body.maybeText('signature'), body.maybeText('name'), body.maybeText('url')]
-  const urls = url === undefined ? body.maybe('urls', () => body.texts('urls')) : [url]
+  const several = body.maybe('urls', () => body.texts('urls'))
+  if (url !== undefined && several)
+    throw new BodyInvalid("There are the fields 'url' and 'urls': expected one of them.")
+  const urls = url === undefined ? several : [url]
   const packages = body.maybe('packages', () => body.objects('packages').map(fileIn))
   return {
     ...{ version, size, sha256 },
