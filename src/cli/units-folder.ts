@@ -81,9 +81,7 @@ function unitIn(
     const findings = findingsOf(basename(file), options)
     const problem = findings.find(({ kind }) => kind === 'problem')
     if (problem) return { why: problem.text }
-    const misspelt = options.find(({ section }) => section !== 'X-Fleet' && /^x?[-_ ]?fleet$/i.test(section))
-    const ofSection = misspelt ? [`[${misspelt.section}] is passed over, expected [X-Fleet]`] : []
-    return { text, doubts: [...findings.map((finding) => finding.text), ...ofSection] }
+    return { text, doubts: findings.map((finding) => finding.text) }
   } catch (error) {
     if (error instanceof UsageError) return { why: error.message.replace(`${file}: `, '') }
     if (error instanceof UnitFileInvalid) return { why: error.message }

@@ -14,20 +14,29 @@ export interface Finding {
 }
 
 const SECTION = 'X-Fleet'
+const EMPTY = 'has no option in any section'
 const METADATA: ReadonlySet<string> = new Set(['MachineMetadata', 'X-ConditionMachineMetadata'])
 
 /** Everything that is to be said of a unit's name and options, problems first. */
 export function findingsOf(unit: UnitName, options: readonly UnitOption[]): readonly Finding[] {
-  const problems = [nameProblem(unit), combinationProblem(options)].filter((text) => text !== undefined)
+  const problems = [nameProblem(unit), options.length === 0 ? EMPTY : undefined, combinationProblem(options)].filter(
+    (text) => text !== undefined,
+  )
   return [...problems.map((text): Finding => ({ kind: 'problem', text })), ...doubtsOf(options)]
 }
 
 /** What a server takes and fleet then passes over: likely a slip. */
 export function doubtsOf(options: readonly UnitOption[]): readonly Finding[] {
   return [
+    ...misspeltSection(options),
     ...unknownKeys(options).map((key) => unrecognized(key, options)),
     ...options.filter((option) => requiresNothing(option)).map(useless),
   ]
+}
+
+function misspeltSection(options: readonly UnitOption[]): readonly Finding[] {
+  const option = options.find(({ section }) => section !== SECTION && /^x?[-_ ]?fleet$/i.test(section))
+  return option ? [{ kind: 'warning', text: `[${option.section}] is passed over, expected [${SECTION}]`, option }] : []
 }
 
 /** In the words of job/job.go. */

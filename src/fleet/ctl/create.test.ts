@@ -20,7 +20,17 @@ describe('lazy creation', () => {
     expect(ctl.fleet.bodies).toEqual([])
   })
 
-  test('and so is a template', () => {
+  test('a path that leads to no file is told, and nothing can be replaced with it', () => {
+    const ctl = bench()
+    ctl.fleet.put('hello.service', OTHER)
+    expect([ctl.run('submit', ['hello']), ctl.errors]).toEqual([0, []])
+    expect([ctl.run('submit', ['v2/hello']), ctl.errors]).toEqual([0, [expect.stringContaining('no file v2/hello')]])
+    expect(ctl.run('start', ['v2/hello'], { replace: true })).toBe(1)
+    expect(ctl.errors).toEqual(['v2/hello: there is no such file to replace Unit(hello.service) with'])
+    expect(ctl.fleet.bodies).toEqual([])
+  })
+
+  test('a template that differs is told too', () => {
     const ctl = bench({ 'a/hello@.service': HELLO })
     ctl.fleet.put('hello@1.service', OTHER)
     expect(ctl.run('submit', ['a/hello@1.service'])).toBe(0)

@@ -62,6 +62,10 @@ type Step =
 function existing(terminal: Terminal, argument: string, found: RemoteUnit, { replace, level }: Creating): Step {
   const { name, desiredState } = found
   const local = localFile(terminal, argument, name) ?? localTemplate(terminal, argument, name)
+  if (local === undefined && replace)
+    throw new CtlFailed(`${argument}: there is no such file to replace Unit(${name}) with`)
+  if (local === undefined && argument.includes('/'))
+    terminal.err(`WARNING: there is no file ${argument}: Unit ${name} stays as it is`)
   const same = local === undefined || hashOf(local.options) === hashOf(found.options)
   if (replace && local) {
     if (same) {

@@ -2,7 +2,7 @@
 
 import type { Program } from '../../runtime/operation.ts'
 import { unitNamesOf } from './names.ts'
-import { getUnit, type RemoteUnit } from './remote.ts'
+import { getUnit, listMachines, type RemoteUnit } from './remote.ts'
 import { isGlobal } from './start.ts'
 import { CtlFailed, type Terminal } from './terminal.ts'
 
@@ -16,6 +16,8 @@ export function* findUnits(terminal: Terminal, argumentsGiven: readonly string[]
     if (unit) found.push(unit)
     else missing.push(name)
   }
+  // any server that is not fleet's has no such unit either, and fails here
+  if (found.length === 0) yield* listMachines(terminal.api)
   if (found.length === 0) terminal.err('Units not found in registry')
   else for (const name of missing) terminal.err(`Unit ${name} not found in registry`)
   return found

@@ -46,7 +46,10 @@ export function runs(terminal: Terminal, unit: UnitName): Goal {
       deadSince = state && isDead(state) ? (deadSince ?? at) : undefined
       if (!state || deadSince === undefined || at - deadSince < patienceMs(state)) return WAITING
       const where = idLegend(found.machineID)
-      return { kind: 'never', why: `Unit ${unit} was launched on ${where}, but systemd reports it ${systemdOf(state)}` }
+      return {
+        kind: 'never',
+        why: `Unit ${unit} was launched on ${where}, but systemd reports it ${systemdOf(state)}${ofItsFile(state)}`,
+      }
     },
     why: () => whyNotYet(terminal, unit),
   }
@@ -102,6 +105,9 @@ export const restsEverywhere = (terminal: Terminal, unit: UnitName): Goal => ({
 /** Such as `failed (exit-code)`. */
 export const systemdOf = ({ systemdActiveState, systemdSubState }: RemoteState): string =>
   `${systemdActiveState === '' ? 'unknown' : systemdActiveState} (${systemdSubState === '' ? '-' : systemdSubState})`
+
+const ofItsFile = ({ systemdLoadState }: RemoteState): string =>
+  systemdLoadState === 'bad-setting' ? ': its file has a bad setting, which verify-unit names' : ''
 
 export const isActive = (state: RemoteState): boolean =>
   state.systemdLoadState === 'loaded' && ['active', 'reloading'].includes(state.systemdActiveState)

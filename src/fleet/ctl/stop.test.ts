@@ -77,6 +77,12 @@ describe('stop, unload and destroy', () => {
     expect([ctl.run(verb), ctl.errors]).toEqual([0, ['No units given']])
   })
 
+  test.each(['stop', 'unload', 'destroy', 'restart'])('%s at a server that is not fleet’s is one', (verb) => {
+    const ctl = new CtlBench()
+    ctl.fleet.before = () => ({ status: 404 })
+    expect([ctl.run(verb, ['a']), ctl.errors]).toEqual([1, ['Error retrieving machines: the server answered 404']])
+  })
+
   test('destroy waits until the unit has stopped, unless it is not to', () => {
     const ctl = new CtlBench()
     ctl.fleet.lagMs = 3_000

@@ -17,6 +17,7 @@ test('a file that is right', () => {
 test.each([
   ['a.service', '[Service\n', 'unable to find end of section: line 1'],
   ['a b.service', HELLO, "invalid character ' ' in unit name"],
+  ['a.service', '', 'has no option in any section'],
   ['a', HELLO, 'unit name must contain "."'],
   ['a.service', '[X-Fleet]\nGlobal=true\nMachineOf=b.service\n', 'Global cannot be used with Peers'],
 ])('%s: %j is wrong', (path, text, problem) => {
@@ -33,6 +34,15 @@ test('a warning names its line and is no failure', () => {
       'a@.service:6: warning: MachineMetadata=region requires nothing: expected key=value',
     ],
   ])
+})
+
+test('what fleet takes and systemd refuses is wrong, and a misspelt section is told', () => {
+  const refused = [expect.stringMatching(/^a@\.service: systemd refuses it: .*ExecStart/)]
+  expect(verify('a@.service', '[Service]\nExecStrat=/usr/bin/app\n')).toMatchObject({ exit: 2, said: refused })
+  expect(verify('a.service', '[Service]\nExecStart=/usr/bin/app\n[X-fleet]\nGlobal=true\n')).toMatchObject({
+    exit: 0,
+    said: ['a.service:4: warning: [X-fleet] is passed over, expected [X-Fleet]'],
+  })
 })
 
 test('a line that is not continued is told, and so is a file that is no text', () => {

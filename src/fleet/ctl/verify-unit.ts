@@ -1,5 +1,7 @@
 // `verify-unit`: what is wrong with a unit file, before it is submitted. It asks no server.
 
+import { simulatedFiles } from '../manager/machine-files.ts'
+import { definitionOf } from '../manager/read/definition.ts'
 import { UnitFileInvalid } from '../unit-file/parse.ts'
 import { notContinued, parseTypedUnitFile } from '../unit-file/typed.ts'
 import type { UnitOption } from '../unit-file/unit-file.ts'
@@ -40,13 +42,24 @@ interface Found extends Finding {
 
 function findingsIn(path: string, text: string): readonly Found[] {
   try {
-    const findings = findingsOf(baseName(path), parseTypedUnitFile(text))
+    const [unit, options] = [baseName(path), parseTypedUnitFile(text)]
+    const ofFleet = findingsOf(unit, options)
+    const findings = ofFleet.some(({ kind }) => kind === 'problem')
+      ? ofFleet
+      : [...badSetting(unit, options), ...ofFleet]
     const line = notContinued(text)
     return line === undefined ? findings : [...findings, { kind: 'warning', text: NOT_CONTINUED, line }]
   } catch (error) {
     if (error instanceof UnitFileInvalid) return [{ kind: 'problem', text: error.message }]
     throw error
   }
+}
+
+/** fleet takes such a unit, and systemd never starts it. A template is read as one of its instances. */
+function badSetting(unit: string, options: readonly UnitOption[]): readonly Finding[] {
+  const on = { files: simulatedFiles('any', 1), defaults: { stopTimeoutMs: 0 } }
+  const read = definitionOf(unit.replace('@.', '@1.'), { options, hash: '' }, on)
+  return read.kind === 'bad-setting' ? [{ kind: 'problem', text: `systemd refuses it: ${read.reason}` }] : []
 }
 
 const NOT_CONTINUED = 'a space after the backslash: the next line does not belong to this one'

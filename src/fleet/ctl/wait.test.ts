@@ -80,6 +80,12 @@ describe('waiting', () => {
     expect(ctl.errors.at(-1)).toBe(`Unit hello.service was launched on 85c0c595..., ${why}`)
   })
 
+  test('a file that systemd refuses is named as the reason', () => {
+    const ctl = bench()
+    ctl.fleet.systemd = () => ['bad-setting', 'inactive', 'dead']
+    expect([ctl.run('start', ['hello']), ctl.errors.at(-1)]).toEqual([1, expect.stringContaining('a bad setting')])
+  })
+
   test.each([
     ['failed', 'exit-code', 1_500],
     ['inactive', 'dead', 6_000],
