@@ -186,7 +186,7 @@ async function build(
     return (command) => planOptions(command.arguments('[cluster]')).action(ending(planCommand))
   })
   add('doctor', 'say what this machine has of what is needed')
-    .addOption(json())
+    .option('--json', 'print a list of the findings as JSON, and nothing else')
     .action(loading(async () => (await import('./commands/doctor.ts')).doctorCommand))
   add('completion', 'print what makes your shell complete all of this: eval "$(seatrial completion bash)"')
     .addArgument(new Argument('<shell>').choices(SHELLS))

@@ -1,3 +1,6 @@
+import { once } from 'node:events'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
 import { describe, expect, test } from '@jest/globals'
 import { engineAddresses } from './address.ts'
 import { DockerUnavailable, isOlder, probeEngine } from './find-engine.ts'
@@ -20,6 +23,17 @@ describe('an engine that cannot be used', () => {
   test('absent: the probe says where nothing listens', async () => {
     const probe = await probeEngine({ DOCKER_HOST: 'unix:///no/such.sock' })
     expect(probe).toMatchObject({ kind: 'absent', code: 'absent' })
+  })
+
+  test('something else, which has a version too', async () => {
+    await using server = createServer((_, response) => {
+      response
+        .writeHead(200, { 'content-type': 'application/json', connection: 'close' })
+        .end('{"etcdserver":"3.6.16"}')
+    })
+    await once(server.listen(0, '127.0.0.1'), 'listening')
+    const probe = await probeEngine({ DOCKER_HOST: `tcp://127.0.0.1:${(server.address() as AddressInfo).port}` })
+    expect(probe).toMatchObject({ kind: 'refuses', why: expect.stringContaining('is no Docker engine') })
   })
 
   test('the error is one line that names the remedy', () => {

@@ -68,6 +68,9 @@ async function askEngine(address: EngineAddress): Promise<Engine> {
   try {
     // asked through a client with a time-out of its own, or a silent engine's socket would keep the process alive
     const told = await withTimeout(ANSWER_WITHIN_MS, connect(address, ANSWER_WITHIN_MS).version())
+    // etcd has a /version too
+    if (typeof told.ApiVersion !== 'string')
+      throw new DockerUnavailable('refused', `${where.url} answers, and is no Docker engine`)
     if (isOlder(told.ApiVersion, OLDEST_API)) {
       throw new DockerUnavailable('too-old', `the engine at ${where.url} is ${told.Version}, at least 20.10 is needed`)
     }
