@@ -57,6 +57,9 @@ export class MainProcesses {
     const machine = this.#machine
     let process = this.#last.get(unit)
     if (process?.startedAt !== start) {
+      // from one ExecStart= of a oneshot to the next systemd tells only the start, and goes on only where it takes the end for a good one
+      if (process?.ended === false)
+        this.#say({ kind: 'unit.down', machine, unit, process: process.id, how: 'exited with 0' }, start / 1_000)
       process = { id: `${this.#boot}.${++this.#seen}`, startedAt: start, ended: false }
       this.#last.set(unit, process)
       this.#say({ kind: 'unit.up', machine, unit, process: process.id, hash }, start / 1_000)

@@ -48,6 +48,18 @@ describe('main processes', () => {
     ])
   })
 
+  test('one whose end is not told has ended when the next one starts', () => {
+    const { told, hear } = bench()
+    hear(1_000)
+    hear(3_000, 4_000, 1)
+    expect(told).toEqual([
+      '1 unit.up 3.1',
+      '3 unit.down 3.1 exited with 0',
+      '3 unit.up 3.2',
+      '4 unit.down 3.2 exited with 0',
+    ])
+  })
+
   test('one that is seen only after its end has started and ended', () => {
     const { told, hear } = bench()
     hear(1_000, 2_000, 1)
