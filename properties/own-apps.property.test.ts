@@ -158,7 +158,7 @@ test('a container that publishes a port on which it never answers has not, howev
   const stop = { when: { at: 120_000 }, do: 'stop-unit', machine: 'app-1', unit: web.unit }
   expect(verdictOf('steady-state', [web], { apps })).toMatchObject({ why: expect.stringMatching(/has not answered$/) })
   expect(verdictOf('steady-state', [web, stop], { apps })).toMatchObject({
-    why: expect.stringMatching(/^web.service was stopped on app-\d before it had run or answered$/),
+    why: expect.stringMatching(/^web.service ran on app-\d and has not answered$/),
   })
 })
 

@@ -37,10 +37,10 @@ test.each<[string, string, AppSpecs?]>([
   expect(played(service, apps)).toMatchObject({ verdict: 'undecided', ends: 1 }),
 )
 
-test('one that is started again and again is waited for once', () => {
-  const { ends, seconds } = played('ExecStart=/usr/bin/app --after-ms 4000\nRestart=always')
-  expect(ends).toBe(1)
-  expect(seconds).toBeLessThan(9)
+test('one that is started again and again is waited for a few times, and not until time is up', () => {
+  const { ends, seconds, verdict } = played('ExecStart=/usr/bin/app --after-ms 1500\nRestart=always')
+  expect([ends, verdict]).toEqual([5, 'undecided'])
+  expect(seconds).toBeLessThan(12)
 })
 
 test('an end that is far off does not make the run longer, and a step that waits for it does', () => {

@@ -108,6 +108,9 @@ function* comeUp({ topology, tuning }: Schedule, quiescence: Quiescence): Progra
   while ((yield* range({ key: 'health' })).kind !== 'ok') yield* sleep(tuning.heartbeatMs)
 }
 
+/** How many starts of a unit are waited for: one in a crash loop has always just been started again. */
+const MOST_TRIES = 3
+
 function* comeToRest(quiescence: Quiescence, { callTimeoutMs, settleMs }: Tuning): Program<void> {
   // the other half is for what the cluster does about a program that has ended
   const endsBy = (yield* now()) + settleMs / 2
@@ -115,9 +118,16 @@ function* comeToRest(quiescence: Quiescence, { callTimeoutMs, settleMs }: Tuning
   const rest = (): Program<void> => stays(() => quiescence.quiet, callTimeoutMs)
   do yield* rest()
   while ((yield* now()) < quiescence.judgeableAt)
-  if (!quiescence.expectsEndBy(endsBy)) return
-  while (quiescence.expectsEndBy(endsBy) && (yield* now()) < endsBy) yield* sleep(callTimeoutMs)
-  yield* rest()
+  if (quiescence.expectsEndBy(endsBy)) {
+    while (quiescence.expectsEndBy(endsBy) && (yield* now()) < endsBy) yield* sleep(callTimeoutMs)
+    yield* rest()
+  }
+  for (let tries = 0; tries < MOST_TRIES; tries++) {
+    const by = Math.min(quiescence.provenAt, endsBy)
+    if ((yield* now()) >= by) return
+    while ((yield* now()) < Math.min(quiescence.provenAt, by)) yield* sleep(callTimeoutMs)
+    yield* rest()
+  }
 }
 
 /** Waits until the condition is true, and true still after so long. */

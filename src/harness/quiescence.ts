@@ -9,6 +9,7 @@ import type { Setting } from '../machine/setting.ts'
 import { isFault } from '../schedule/kinds.ts'
 import type { Schedule, Step } from '../schedule/schedule.ts'
 import { FleetQuiescence } from './fleet-quiescence.ts'
+import { LaterStarts } from './later-starts.ts'
 import { OrderedStops } from './ordered-stops.ts'
 import { OwnEnds } from './own-ends.ts'
 import { UpdateQuiescence } from './update-quiescence.ts'
@@ -29,6 +30,7 @@ export class Quiescence {
   readonly #fleet: FleetQuiescence
   readonly #stops: OrderedStops
   readonly #ends: OwnEnds
+  readonly #starts: LaterStarts
   readonly #schedule: Schedule
 
   constructor(schedule: Schedule) {
@@ -37,6 +39,7 @@ export class Quiescence {
     this.#fleet = new FleetQuiescence(schedule.topology)
     this.#stops = new OrderedStops(schedule.tuning)
     this.#ends = new OwnEnds(schedule)
+    this.#starts = new LaterStarts(schedule)
     for (const { id, spare } of schedule.topology.machines) {
       this.#bootNotGood.add(id)
       this.#neverBooted.add(id)
@@ -49,6 +52,7 @@ export class Quiescence {
     this.#fleet.see(event)
     this.#stops.see(event)
     this.#ends.see(event)
+    this.#starts.see(event)
     switch (event.kind) {
       case 'machine.on':
         this.#lost.delete(event.machine)
@@ -129,6 +133,11 @@ export class Quiescence {
   /** Whether a unit's program is to end by itself by then, as none of that unit has done yet. */
   expectsEndBy(at: number): boolean {
     return this.#ends.isAnyDueBy(at)
+  }
+
+  /** Before this time it cannot be told whether the units that were started again have come back. */
+  get provenAt(): number {
+    return this.#starts.provenAt
   }
 
   #expect(step: Step): void {

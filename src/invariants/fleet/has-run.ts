@@ -7,10 +7,11 @@ import { isLeaving } from '../history/leaving.ts'
 import { memoised } from '../history/memo.ts'
 import { Spans } from '../history/spans.ts'
 import type { Reboot, View } from '../history/view.ts'
+import { tiesOf, triggeredBy } from '../rules/ties.ts'
 import { type ActiveTime, activeTimesOf } from './active-times.ts'
-import { byFleetId, timelinesOf } from './by-subject.ts'
+import { byFleetId, offOf, placeByFleetId, statesOn, timelinesOf } from './by-subject.ts'
 import { KILLED } from './copies.ts'
-import { registryDuring } from './registry-history.ts'
+import { everyUnitOf, registryDuring } from './registry-history.ts'
 
 /** How long systemd lets a start take, unless the unit file says otherwise (DefaultTimeoutStartSec). */
 export const START_MS = 90_000
@@ -27,20 +28,20 @@ export interface Stay {
  * run ends.
  * @param stay absent: anywhere, at any time
  */
-export function ranFrom(view: View, { name, options }: Unit, stay?: Stay): number | undefined {
+export function ranFrom(view: View, unit: Unit, stay?: Stay): number | undefined {
+  const { name } = unit
   const counts = (machine: MachineId | undefined, at: number): boolean =>
     stay === undefined || (machine === stay.machine && at >= stay.since)
   const times = (activeTimesOf(view).get(name) ?? []).filter(({ from }) => counts(from.machine, from.at))
   const done = times.find(({ from }) => from.sub === 'exited')
   if (done) return done.from.at
-  if (options.some((option) => option.name === 'Type' && option.value === 'oneshot')) {
-    const ends = [...downsOf(view, name).between(0, Infinity)]
-    return ends.find((end) => end.how === 'exited with 0' && counts(byFleetId(end, view), end.at))?.at
-  }
+  const ends = isJob(view, unit) ? [...downsOf(view, name).between(0, Infinity)] : []
+  const well = ends.find((end) => counts(byFleetId(end, view), end.at) && endedWell(view, end))
+  if (well || isOneshot(unit)) return well?.at
   const lasted = ({ from, end }: ActiveTime): number => (end?.at ?? view.endedAt) - from.at
   const longest = (all: Iterable<ActiveTime>): number =>
     [...all].reduce((most, time) => Math.max(most, lasted(time)), 0)
-  const alone = new Set(times.filter((time) => endedByItself(view, time)))
+  const alone = new Set(times.filter((time) => endedByItself(view, time) && !wentWithAnother(view, unit, time)))
   const exited = [...alone].filter((time) => hasExited(view, time))
   const [longestAlone, longestExited] = [longest(alone), exited.length === 0 ? -1 : longest(exited)]
   return times.find(
@@ -49,11 +50,46 @@ export function ranFrom(view: View, { name, options }: Unit, stay?: Stay): numbe
   )?.from.at
 }
 
-/** Its process ended, and neither a fence nor systemd had ended it. */
-const hasExited = (view: View, { from, end }: ActiveTime): boolean =>
-  [...downsOf(view, from.unit).between(from.at, (end?.at ?? Infinity) + CLOCK_SLACK_MS)].some(
-    (down) => byFleetId(down, view) === from.machine && down.asked !== true && down.how !== KILLED,
+const isOneshot = ({ options }: Unit): boolean =>
+  options.some(({ name, value }) => name === 'Type' && value === 'oneshot')
+
+/** It is meant to end: a oneshot, or what a timer or a path starts. */
+export const isJob = (view: View, unit: Unit): boolean => isOneshot(unit) || triggered(view).has(unit.name)
+
+const triggered = memoised(
+  (view) =>
+    new Set(everyUnitOf(view).flatMap((unit) => (unit.name.endsWith('.socket') ? [] : (triggeredBy(unit) ?? [])))),
+)
+
+/** As systemd sees it, which knows of the commands that follow and of `SuccessExitStatus=`. */
+function endedWell(view: View, down: EventOf<'unit.down'>): boolean {
+  if (!isOwnEnd(down)) return false
+  const states = statesOn(view, placeByFleetId(down, view))
+  const off = offOf(view, byFleetId(down, view) ?? down.machine).firstFrom(down.at)
+  for (const state of states.between(down.at, off?.at ?? Infinity)) {
+    if (isFailure(state)) return false
+    if (state.active === 'inactive') return true
+  }
+  // a short run may not be shown at all
+  return down.how === 'exited with 0' && states.lastUntil(off?.at ?? Infinity)?.active === 'inactive'
+}
+
+export const isFailure = ({ active, sub }: EventOf<'unit.state'>): boolean =>
+  active === 'failed' || sub === 'auto-restart'
+
+/** Neither a fence nor systemd has ended the process. */
+export const isOwnEnd = ({ asked, how }: EventOf<'unit.down'>): boolean => asked !== true && how !== KILLED
+
+const downsDuring = (view: View, { from, end }: ActiveTime): readonly EventOf<'unit.down'>[] =>
+  [...downsOf(view, from.unit).between(from.at, (end?.at ?? Infinity) + CLOCK_SLACK_MS)].filter(
+    (down) => byFleetId(down, view) === from.machine,
   )
+
+const hasExited = (view: View, time: ActiveTime): boolean => downsDuring(view, time).some(isOwnEnd)
+
+/** systemd has stopped it, as it does with a unit that it is bound to. */
+export const wentWithAnother = (view: View, unit: Unit, time: ActiveTime): boolean =>
+  tiesOf(unit).follows.length > 0 && downsDuring(view, time).some(({ asked }) => asked === true)
 
 const downsOf = timelinesOf('unit.down', ({ unit }) => unit)
 

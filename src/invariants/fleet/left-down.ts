@@ -1,41 +1,101 @@
 // A unit that ran once may not come back: its container's name is still taken after a reboot, or its port on the machine that it
-// was moved to. fleet leaves a failed unit where it is, so the cluster comes to rest without it.
+// was moved to. fleet leaves a unit where it is once it has started it, so the cluster comes to rest without it.
 
-import type { Job } from '../../fleet/snapshot.ts'
+import type { Job, Snapshot } from '../../fleet/snapshot.ts'
+import type { Unit } from '../../fleet/unit.ts'
 import type { EventOf } from '../../history/event.ts'
+import type { Tuning } from '../../machine/tuning.ts'
+import { memoised } from '../history/memo.ts'
 import type { View } from '../history/view.ts'
-import { lastStates, offOf, placeOf, timelinesOf } from './by-subject.ts'
-import { ranFrom, type Stay } from './has-run.ts'
+import { tiesOf } from '../rules/ties.ts'
+import { activeTimesOf } from './active-times.ts'
+import { byFleetId, failedOn, lastStates, offOf, placeOf, statesOn, timelinesOf } from './by-subject.ts'
+import { isFailure, isJob, ranFrom, START_MS, type Stay, wentWithAnother } from './has-run.ts'
 import { registryOf } from './registry-history.ts'
+import type { RegistryVersion } from './registry-version.ts'
+import { answeringOf } from './serving.ts'
+import { whyNotRun } from './why-not-run.ts'
 
-/** Where it is to run in the end, has failed, and has not run since it was last to begin there. */
-export function leftDown(view: View, name: string): Stay | undefined {
-  const failures = [...failuresOf(view, name).between(0, Infinity)]
-  const job = failures.length === 0 ? undefined : registryOf(view).at(-1)?.snapshot.jobs.get(name)
-  if (job?.unit === undefined || job.targetState !== 'launched') return undefined
-  const asked = askedSince(view, job)
-  for (const [machine, failure] of new Map(failures.map((each) => [each.machine, each]))) {
-    const isThere = lastStates(view).get(placeOf(failure))?.load !== 'not-found'
-    if (!isThere || (job.target !== machine && !job.unit.requirements.global)) continue
-    const stay = { machine, since: Math.max(asked, offOf(view, machine).lastUntil(Infinity)?.at ?? 0) }
-    if (failure.at > stay.since && ranFrom(view, job.unit, stay) === undefined) return stay
+type State = EventOf<'unit.state'>
+
+/** Why it is not up in the end where it is to be, as half a sentence; undefined: it is, it is on its way, or it need not be. */
+export function leftDown(view: View, name: string): string | undefined {
+  const registry = registryOf(view).at(-1)?.snapshot
+  const job = registry?.jobs.get(name)
+  if (registry === undefined || job?.unit === undefined || job.targetState !== 'launched') return undefined
+  for (const last of lastByUnit(view).get(name) ?? []) {
+    const { machine, load, at } = last
+    const off = offOf(view, machine).lastUntil(Infinity)?.at ?? -1
+    if (load === 'not-found' || at <= off || (job.target !== machine && !job.unit.requirements.global)) continue
+    if (last.sub === 'running' && isSilentAtEnd(view, last)) return `does not answer in the end on ${machine}`
+    if (last.active === 'active' && !hasFailed(view, last, off)) continue
+    const stay = { machine, since: Math.max(askedSince(view, job), off) }
+    if (!isDown(view, registry, job.unit, last, stay)) continue
+    const how = last.active === 'active' ? 'has not lasted since it was started anew' : 'is down in the end'
+    return `${how}: it ${whyNotRun(view, name, stay)}`
   }
   return undefined
 }
 
-const isFailure = ({ active, sub }: EventOf<'unit.state'>): boolean => active === 'failed' || sub === 'auto-restart'
+const lastByUnit = memoised((view) => Map.groupBy(lastStates(view).values(), ({ unit }) => unit))
 
-/** By unit. */
-const failuresOf = timelinesOf('unit.state', (state) => (isFailure(state) ? state.unit : undefined))
+function isDown(view: View, { jobs }: Snapshot, unit: Unit, last: State, stay: Stay): boolean {
+  const failed = hasFailed(view, last, stay.since)
+  const rests = last.active === 'inactive' || last.active === 'failed'
+  if (!rests || isJob(view, unit)) return failed && ranFrom(view, unit, stay) === undefined
+  const time = activeTimesOf(view)
+    .get(unit.name)
+    ?.findLast(({ from }) => from.machine === stay.machine && from.at >= stay.since)
+  if (time === undefined) return failed
+  const isLeftAlone = tiesOf(unit).follows.some((other) => jobs.get(other)?.targetState !== 'launched')
+  if (isLeftAlone && wentWithAnother(view, unit, time)) return false // an operator has stopped what it goes with
+  const hasDoneItsWork = last.active === 'inactive' && last.at - time.from.at >= START_MS
+  return !hasDoneItsWork || wentWithAnother(view, unit, time)
+}
+
+/** A start may fail before systemd shows anything of it. */
+function hasFailed(view: View, state: State, since: number): boolean {
+  const place = placeOf(state)
+  return (
+    [failedOn, refusedOn].some((told) => told(view, place).firstAfter(since) !== undefined) ||
+    [...statesOn(view, place).between(since + 1, Infinity)].some(isFailure)
+  )
+}
+
+const refusedOn = timelinesOf('unit.task-failed', (failed) => (failed.task === 'start' ? placeOf(failed) : undefined))
+
+/** How long a unit may take to answer, given the longest that it took before. Generous: a host may be busier by now. */
+export const answersWithinMs = (slowestMs: number, { callTimeoutMs }: Tuning): number =>
+  2 * slowestMs + 5 * callTimeoutMs
+
+/** It has answered before from this file, and now has not for far longer than a start of it ever took. */
+function isSilentAtEnd(view: View, { unit, machine, hash, at }: State): boolean {
+  const spans =
+    answeringOf(view)
+      .get(unit)
+      ?.filter((span) => span.hash === hash) ?? []
+  const here = spans.findLast((span) => byFleetId(span, view) === machine)
+  if (spans.length === 0 || here?.until === Infinity) return false
+  const slowest = spans.reduce((most, { up, from }) => Math.max(most, from - up), 0)
+  return view.endedAt - Math.max(at, here?.until ?? 0) > answersWithinMs(slowest, view.tuning)
+}
 
 /** Since when the registry has asked for this file, state and place without a break. */
 function askedSince(view: View, { name, targetState, target, unit }: Job): number {
   let since: number | undefined
-  for (const { at, jobs, snapshot } of registryOf(view)) {
-    if (!jobs.some((job) => job.name === name)) continue
+  for (const { at, snapshot } of changesOf(view).get(name) ?? []) {
     const then = snapshot.jobs.get(name)
     const isSame = then?.targetState === targetState && then?.target === target && then?.unit?.hash === unit?.hash
     since = isSame ? (since ?? at) : undefined
   }
   return since ?? 0
 }
+
+/** By unit, the versions of the registry that changed it. */
+const changesOf = memoised((view) => {
+  const changes = new Map<string, RegistryVersion[]>()
+  for (const version of registryOf(view)) {
+    for (const { name } of version.jobs) changes.set(name, [...(changes.get(name) ?? []), version])
+  }
+  return changes
+})

@@ -13,6 +13,8 @@ export interface Serving {
   readonly machine: MachineId
   /** Of the file that it ran from. */
   readonly hash: string
+  /** When its process began. */
+  readonly up: number
   readonly from: number
   /** Infinity: to the end of the history. */
   readonly until: number
@@ -30,11 +32,25 @@ export function servingOf(view: View, matters: (unit: string) => boolean): reado
     const { unit, machine, up } = copy
     if (!matters(unit)) return []
     const until = endOf(copy)
-    if (!canAnswer(view, unit)) return [{ unit, machine, hash: up.hash, from: up.at, until }]
-    return answering(words.get(processOf(up)) ?? [], until).map((span) => ({ unit, machine, hash: up.hash, ...span }))
+    if (!canAnswer(view, unit)) return [{ unit, machine, hash: up.hash, up: up.at, from: up.at, until }]
+    return answering(words.get(processOf(up)) ?? [], until).map((span) => ({
+      unit,
+      machine,
+      hash: up.hash,
+      up: up.at,
+      ...span,
+    }))
   })
   return spans.toSorted((a, b) => a.from - b.from)
 }
+
+/** By unit, of those that can answer. */
+export const answeringOf = memoised((view) =>
+  Map.groupBy(
+    servingOf(view, (unit) => canAnswer(view, unit)),
+    ({ unit }) => unit,
+  ),
+)
 
 /** Whether the unit, or another instance of its template, has answered at all. */
 export const canAnswer = (view: View, unit: string): boolean => answerers(view).has(kindOfUnit(unit))

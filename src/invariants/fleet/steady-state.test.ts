@@ -99,7 +99,7 @@ describe('there are no grounds to say', () => {
       fails(rebooted()),
       /^a\.service had run, and is down in the end: it ended by itself on m0: exited with 3$/,
     ],
-    ['where it fails ever since a reboot', lasts(fails(rebooted(), 20).starts(A, 'm0'), 5), /is down in the end/],
+    ['where it fails ever since a reboot', lasts(fails(rebooted(), 20).starts(A, 'm0'), 5), /has not lasted since/],
     [
       'where it did not come back after a stop',
       fails(

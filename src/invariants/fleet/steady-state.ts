@@ -8,12 +8,11 @@ import { ranFrom, START_MS } from './has-run.ts'
 import { held, type Invariant, undecided } from '../invariant.ts'
 import { eventsAmong, eventsOf } from '../history/kinds.ts'
 import { leftDown } from './left-down.ts'
-import { loneTrigger } from './lone-trigger.ts'
-import { memoised } from '../history/memo.ts'
+import { failingTrigger, loneTrigger } from './triggers.ts'
 import { clock } from '../history/clock.ts'
 import { registryDuring, registryOf } from './registry-history.ts'
 import type { RegistryVersion } from './registry-version.ts'
-import { canAnswer, servingOf } from './serving.ts'
+import { answeringOf, canAnswer } from './serving.ts'
 import type { View } from '../history/view.ts'
 import { conditionOf } from '../rules/conditions.ts'
 import { isSilent } from './silence.ts'
@@ -95,12 +94,12 @@ function* refused(view: View): Generator<string> {
 
 function whatIsMissing(view: View, { name, unit, since }: Started): readonly string[] {
   if (nameInfo(name)?.kind === 'template') return [`${name} is a template: only its instances run`]
-  const lone = loneTrigger(view, unit)
-  if (lone !== undefined) return [`${name} ${lone}`]
+  const idle = loneTrigger(view, unit) ?? failingTrigger(view, unit)
+  if (idle !== undefined) return [`${name} ${idle}`]
   const from = steadyFrom(view, unit)
   if (from === undefined) return hadItsTime(view, name) ? [`${name} ${whyNotSteady(view, unit)}`] : []
   const down = leftDown(view, name)
-  if (down) return [`${name} had run, and is down in the end: it ${whyNotRun(view, name, down)}`]
+  if (down) return [`${name} had run, and ${down}`]
   const disturbed = firstDisturbance(view)
   if (disturbed - since < START_MS || from <= disturbed || !couldRun(view, name, disturbed)) return []
   return [
@@ -167,9 +166,3 @@ function steadyFrom(view: View, unit: Unit): number | undefined {
   const [answered] = answeringOf(view).get(unit.name) ?? []
   return answered && Math.max(ran, answered.from)
 }
-
-/** By unit. */
-const answeringOf = memoised((view) => {
-  const answering = servingOf(view, (unit) => canAnswer(view, unit))
-  return Map.groupBy(answering, ({ unit }) => unit)
-})

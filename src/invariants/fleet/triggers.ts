@@ -1,14 +1,21 @@
-// A timer, a path or a socket whose service is on another machine, or nowhere. systemd refuses to start it and it stays inactive; the
-// simulation lets it wait, for nothing. Source: systemd, unit_test_trigger_loaded and socket_start.
+// A timer, a path or a socket is there to start a service: that it is active itself says little.
 
 import { isOnEveryMachine } from '../../fleet/manager/read/machine-units.ts'
 import { Settings } from '../../fleet/manager/read/settings.ts'
 import type { Unit } from '../../fleet/unit.ts'
+import { eventsOf } from '../history/kinds.ts'
 import type { View } from '../history/view.ts'
 import { triggeredBy } from '../rules/ties.ts'
 import { lastStates, placeOf } from './by-subject.ts'
+import { ranFrom } from './has-run.ts'
+import { registryOf } from './registry-history.ts'
+import { whyNotRun } from './why-not-run.ts'
 
-/** As the half of a sentence that follows its name; undefined: it has its service, or needs none. */
+/**
+ * Its service is on another machine, or nowhere. systemd refuses to start it and it stays inactive; the simulation lets it wait, for
+ * nothing. Source: systemd, unit_test_trigger_loaded and socket_start.
+ * @returns the half of a sentence that follows its name; undefined: it has its service, or needs none
+ */
 export function loneTrigger(view: View, unit: Unit): string | undefined {
   const service = triggeredBy(unit)
   if (service === undefined || isOnEveryMachine(service) || acceptsItself(unit)) return undefined
@@ -20,6 +27,18 @@ export function loneTrigger(view: View, unit: Unit): string | undefined {
       name === unit.name && load === 'loaded' && !shown.has(placeOf({ unit: service, machine })),
   )
   return lone && `has nothing to start on ${lone.machine}: ${service} is not there (MachineOf= keeps the two together)`
+}
+
+/** The same where its service is only loaded, and has done nothing but fail. */
+export function failingTrigger(view: View, unit: Unit): string | undefined {
+  const name = triggeredBy(unit)
+  const job = name === undefined ? undefined : registryOf(view).at(-1)?.snapshot.jobs.get(name)
+  if (job?.unit === undefined || job.targetState !== 'loaded' || view.expected.notRunning.has(job.name))
+    return undefined
+  const hasFailed = eventsOf(view, 'unit.failed').some((failed) => failed.unit === job.name)
+  return hasFailed && ranFrom(view, job.unit) === undefined
+    ? `starts ${job.name}, which ${whyNotRun(view, job.name)}`
+    : undefined
 }
 
 /** Such a socket listens without a service, and makes an instance for each connection. */

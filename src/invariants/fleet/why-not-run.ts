@@ -21,12 +21,14 @@ export function whyNotRun(view: View, unit: string, stay?: Stay): string {
   const failed = last('unit.failed')
   if (failed) return failedWords(failed)
   const task = last('unit.task-failed')
+  if (task && stay) return `could not be started on ${task.machine} (${task.why})`
   if (task) return `has not run: ${task.machine} could not ${task.task} it (${task.why})`
   const ended = last('unit.down')
   const isStopped = ended?.asked === true || ended?.how === KILLED
   if (ended && !isStopped) return `ended by itself on ${ended.machine}: ${ended.how}`
   const shown = last('unit.state')
   if (shown?.active === 'active') return `runs on ${shown.machine} and has not answered`
+  if (ended && stay) return `was stopped on ${ended.machine}, as with a unit that it is bound to, and not started again`
   if (ended) return `was stopped on ${ended.machine} before it had run or answered`
   if (shown && shown.load !== 'not-found') {
     const isRead = shown.load === 'loaded'

@@ -1,0 +1,147 @@
+// Whether people's units are up when a run ends, whatever way they have of being down; and that those which are well pass.
+
+import { expect, test } from '@jest/globals'
+import { runTrialNow } from '../src/harness/trial.ts'
+import { reference } from '../src/machine/reference.ts'
+import { parseSchedule } from '../src/schedule/codec.ts'
+import { simWorld } from '../src/worlds/sim/sim-world.ts'
+
+/** `holds`, or why the run is undecided. */
+function said(steps: readonly object[], machines = 1): string {
+  const groups = { etcd: { machines: 1, channel: false }, app: { machines, channel: false, units: {} } }
+  const schedule = parseSchedule(JSON.stringify({ seatrial: 'cluster', version: 1, groups, steps }))
+  const { verdict, invariants } = runTrialNow(simWorld, schedule, reference).judgement
+  const steady = invariants.find(({ id }) => id === 'steady-state')?.verdict
+  return steady?.kind === 'undecided' ? steady.why : verdict
+}
+
+const order = (does: string, unit: string, at: number) => ({ when: { at }, do: does, machine: 'app-1', unit })
+const brought = (does: string, unit: string, lines: readonly string[]) => ({
+  ...order(does, unit, 0),
+  file: `${lines.join('\n')}\n`,
+})
+const start = (unit: string, ...lines: readonly string[]) => brought('start-unit', unit, ['[Service]', ...lines])
+const load = (unit: string, ...lines: readonly string[]) => brought('load-unit', unit, ['[Service]', ...lines])
+
+const APP = 'ExecStart=/usr/bin/app --port 8080'
+const RUN = '/usr/bin/docker run --name web -p 80:80 web'
+/** It ends well the first time on a machine, and never again. */
+const ONCE = '/usr/bin/docker create --name mark web'
+const CUT = { when: { at: 200_000 }, do: 'power-cut', machine: 'app-1', forMs: 5_000 }
+const SIDEKICK = start(
+  'side.service',
+  'ExecStart=/usr/bin/sleep 99999',
+  '[Unit]',
+  'BindsTo=web.service',
+  'After=web.service',
+)
+const TIMER = brought('start-unit', 'job.timer', ['[Timer]', 'OnActiveSec=1', '[X-Fleet]', 'MachineOf=job.service'])
+const WAIT = { when: { at: 60_000 }, do: 'wait' }
+
+test.each<[string, readonly object[], RegExp]>([
+  [
+    'a failure that is ignored',
+    [start('web.service', `ExecStart=-${RUN}`), CUT],
+    /down in the end: .* exited with 125$/,
+  ],
+  [
+    'a pipe that hides one',
+    [start('web.service', `ExecStart=/bin/sh -c '${RUN} | logger'`), CUT],
+    /down in the end: .* with 0$/,
+  ],
+  [
+    'a unit that it needs and that fails',
+    [
+      load('set-up.service', 'Type=oneshot', 'RemainAfterExit=yes', `ExecStart=${ONCE}`),
+      start(
+        'web.service',
+        APP,
+        '[Unit]',
+        'Requires=set-up.service',
+        'After=set-up.service',
+        '[X-Fleet]',
+        'MachineOf=set-up.service',
+      ),
+      CUT,
+    ],
+    /^web.service had run, and is down in the end: .*\(dependency\)/,
+  ],
+  [
+    'an app that no longer listens',
+    [start('web.service', `ExecStart=/bin/sh -c '${ONCE} && exec /usr/bin/app --port 8080; sleep 99999'`), CUT],
+    /does not answer in the end on app-1$/,
+  ],
+  ['a crash after minutes', [start('web.service', `${APP} --exit 1 --after-ms 200000`)], /down in the end: it failed/],
+  ['a crash loop', [start('web.service', `${APP} --exit 1 --after-ms 20000`, 'Restart=always')], /^web.service failed/],
+  [
+    'a sidekick that stays behind',
+    [
+      start('web.service', APP),
+      SIDEKICK,
+      order('stop-unit', 'web.service', 200_000),
+      order('start-unit', 'web.service', 300_000),
+    ],
+    /^side.service had run, and is down in the end: it was stopped/,
+  ],
+  [
+    'a second command of a job',
+    [start('job.service', 'Type=oneshot', 'ExecStart=/bin/true', 'ExecStart=/bin/false')],
+    /^job.service failed/,
+  ],
+  [
+    'a job of a timer',
+    [load('job.service', 'Type=oneshot', 'ExecStart=/bin/false'), TIMER, WAIT],
+    /^job.timer starts job.service, which failed/,
+  ],
+])('%s is no pass', (_, steps, why) => expect(said(steps)).toMatch(why))
+
+test('nor is a global unit that one machine cannot start', () => {
+  const needs = start(
+    'log.service',
+    'ExecStart=/usr/bin/sleep 99999',
+    '[Unit]',
+    'Requires=web.service',
+    '[X-Fleet]',
+    'Global=true',
+  )
+  expect(said([start('web.service', APP), { ...needs, when: { at: 10_000 } }], 2)).toMatch(
+    /could not be started on app-2 /,
+  )
+})
+
+test.each<[string, readonly object[]]>([
+  [
+    'a unit that clears up first',
+    [start('web.service', 'ExecStartPre=-/usr/bin/docker rm web', `ExecStart=${RUN}`), CUT],
+  ],
+  [
+    'one that fails at its first try',
+    [
+      start(
+        'web.service',
+        `ExecStart=/bin/sh -c '${ONCE} && { T=40; sleep $$T; exit 1; }; exec /usr/bin/app'`,
+        'Restart=always',
+      ),
+      { ...WAIT, when: { at: 75_000 } },
+    ],
+  ],
+  [
+    'one whose new file has nothing to answer with',
+    [
+      start('web.service', APP),
+      order('destroy-unit', 'web.service', 20_000),
+      { ...start('web.service', 'ExecStart=/usr/bin/sleep 99999'), when: { at: 40_000 } },
+      { ...WAIT, when: { at: 200_000 } },
+    ],
+  ],
+  ['one that has done its work after minutes', [start('web.service', `${APP} --exit 0 --after-ms 200000`)]],
+  [
+    'a sidekick whose unit an operator has stopped',
+    [start('web.service', APP), SIDEKICK, order('stop-unit', 'web.service', 20_000)],
+  ],
+  [
+    'a job with a code that it calls success',
+    [start('job.service', 'Type=oneshot', 'ExecStart=/bin/false', 'SuccessExitStatus=1')],
+  ],
+  ['a job of a timer that is no oneshot', [start('job.service', 'ExecStart=/usr/bin/sleep 1'), TIMER, WAIT]],
+])('%s passes', (_, steps) => expect(said(steps)).toBe('holds'))

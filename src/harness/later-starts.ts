@@ -1,0 +1,64 @@
+// A unit that was started again looks well at once. Whether it is shows only when it has had as long as before: to answer, or to
+// get past the moment at which it ended. So a run waits for that.
+
+import type { Event, EventOf } from '../history/event.ts'
+import { isOwnEnd, START_MS } from '../invariants/fleet/has-run.ts'
+import { answersWithinMs } from '../invariants/fleet/left-down.ts'
+import type { Tuning } from '../machine/tuning.ts'
+import type { Schedule } from '../schedule/schedule.ts'
+
+interface Copy {
+  readonly up: EventOf<'unit.up'>
+  answers: boolean
+}
+
+export class LaterStarts {
+  readonly #tuning: Tuning
+  readonly #needNotRun: ReadonlySet<string>
+  /** By machine and process. */
+  readonly #running = new Map<string, Copy>()
+  /** By unit: the longest that a process ran before it ended by itself, and before it answered. */
+  readonly #endedAfterMs = new Map<string, number>()
+  readonly #answeredAfterMs = new Map<string, number>()
+
+  constructor({ expect, tuning }: Pick<Schedule, 'expect' | 'tuning'>) {
+    this.#tuning = tuning
+    this.#needNotRun = new Set(expect?.notRunning)
+  }
+
+  see(event: Event): void {
+    if (event.kind === 'machine.off') {
+      for (const [key, { up }] of this.#running) if (up.machine === event.machine) this.#running.delete(key)
+    } else if (event.kind === 'unit.up') {
+      if (!this.#needNotRun.has(event.unit)) this.#running.set(keyOf(event), { up: event, answers: false })
+    } else if (event.kind === 'unit.answers' || event.kind === 'unit.down') this.#seeOfCopy(event)
+  }
+
+  /** When all that runs has had so long; 0: nothing was started again. */
+  get provenAt(): number {
+    let latest = 0
+    for (const { up, answers } of this.#running.values()) {
+      const [ended, answered] = [this.#endedAfterMs.get(up.unit), this.#answeredAfterMs.get(up.unit)]
+      if (ended !== undefined) latest = Math.max(latest, up.at + ended + this.#tuning.callTimeoutMs)
+      if (answered !== undefined && !answers) latest = Math.max(latest, up.at + answersWithinMs(answered, this.#tuning))
+    }
+    return latest
+  }
+
+  #seeOfCopy(event: EventOf<'unit.answers' | 'unit.down'>): void {
+    const copy = this.#running.get(keyOf(event))
+    if (copy === undefined) return
+    const ms = event.at - copy.up.at
+    const note = (longest: Map<string, number>): void =>
+      void longest.set(event.unit, Math.max(longest.get(event.unit) ?? 0, ms))
+    if (event.kind === 'unit.answers') {
+      if (!copy.answers) note(this.#answeredAfterMs)
+      copy.answers = true
+      return
+    }
+    this.#running.delete(keyOf(event))
+    if (isOwnEnd(event) && ms < START_MS) note(this.#endedAfterMs)
+  }
+}
+
+const keyOf = ({ machine, process }: Pick<EventOf<'unit.up'>, 'machine' | 'process'>): string => `${machine} ${process}`
