@@ -262,9 +262,10 @@ describe('judge', () => {
     expect(judge(schedule, renumber(broken)).verdict).toBe('harness-fault')
   })
 
+  const starved = { kind: 'machine.starved', machine: 'm0', waitedMs: 900, ofMs: 1000 } as const
+  const andStarved = (all: readonly Event[]) => renumber([...all, { ...all.at(-1)!, ...starved }])
+
   test('machines that had to wait for a processor are a harness fault only where something did not happen in time', () => {
-    const starved = { kind: 'machine.starved', machine: 'm0', waitedMs: 900, ofMs: 1000 } as const
-    const andStarved = (all: readonly Event[]) => renumber([...all, { ...all.at(-1)!, ...starved }])
     expect(judge(schedule, andStarved(events)).verdict).toBe('holds')
     const late = judge(schedule, andStarved(events.flatMap(unmoved)))
     expect(late.verdict).toBe('harness-fault')
@@ -285,9 +286,8 @@ describe('judge', () => {
       program: 'agent',
       stack: 'TypeError: no',
     } as const
-    const starved = { ...late.at(-1)!, kind: 'machine.starved', machine: 'm0', waitedMs: 900, ofMs: 1000 } as const
     expect(violatedBy(judge(schedule, renumber([...late, crashed])))).toContain('reboots-happen')
-    const judgement = judge(schedule, renumber([...late, crashed, starved]))
+    const judgement = judge(schedule, andStarved([...late, crashed]))
     expect(judgement.verdict).toBe('violated')
     expect(violatedBy(judgement)).toEqual(['no-crash'])
     expect(judgement.invariants.find(({ id }) => id === 'reboots-happen')?.verdict).toEqual({

@@ -2,7 +2,8 @@
 // get past the moment at which it ended. So a run waits for that.
 
 import type { Event, EventOf } from '../history/event.ts'
-import { isOwnEnd, START_MS } from '../invariants/fleet/has-run.ts'
+import { isOwnEnd, processOf } from '../invariants/fleet/copies.ts'
+import { START_MS } from '../invariants/fleet/has-run.ts'
 import { answersWithinMs } from '../invariants/fleet/left-down.ts'
 import type { Tuning } from '../machine/tuning.ts'
 import type { Schedule } from '../schedule/schedule.ts'
@@ -30,7 +31,7 @@ export class LaterStarts {
     if (event.kind === 'machine.off') {
       for (const [key, { up }] of this.#running) if (up.machine === event.machine) this.#running.delete(key)
     } else if (event.kind === 'unit.up') {
-      if (!this.#needNotRun.has(event.unit)) this.#running.set(keyOf(event), { up: event, answers: false })
+      if (!this.#needNotRun.has(event.unit)) this.#running.set(processOf(event), { up: event, answers: false })
     } else if (event.kind === 'unit.answers' || event.kind === 'unit.down') this.#seeOfCopy(event)
   }
 
@@ -46,7 +47,7 @@ export class LaterStarts {
   }
 
   #seeOfCopy(event: EventOf<'unit.answers' | 'unit.down'>): void {
-    const copy = this.#running.get(keyOf(event))
+    const copy = this.#running.get(processOf(event))
     if (copy === undefined) return
     const ms = event.at - copy.up.at
     const note = (longest: Map<string, number>): void =>
@@ -56,9 +57,7 @@ export class LaterStarts {
       copy.answers = true
       return
     }
-    this.#running.delete(keyOf(event))
+    this.#running.delete(processOf(event))
     if (isOwnEnd(event) && ms < START_MS) note(this.#endedAfterMs)
   }
 }
-
-const keyOf = ({ machine, process }: Pick<EventOf<'unit.up'>, 'machine' | 'process'>): string => `${machine} ${process}`

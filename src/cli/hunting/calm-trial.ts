@@ -10,7 +10,7 @@ import { whyNotRun } from '../../invariants/fleet/why-not-run.ts'
 import { eventsOf } from '../../invariants/history/kinds.ts'
 import { type View, viewOf } from '../../invariants/history/view.ts'
 import { reference } from '../../machine/reference.ts'
-import { fleetOf, machineOf, type Topology } from '../../machine/topology.ts'
+import { firstFleetOf, type Topology } from '../../machine/topology.ts'
 import { REALISTIC } from '../../machine/tuning.ts'
 import { cluster } from '../../schedule/arbitrary.ts'
 import { inZones, withFleetTimesIfNeeded } from '../../schedule/fleet-arbitrary.ts'
@@ -46,9 +46,7 @@ export function idleTrial<Run extends Tried>(own: Given, play: (schedule: Schedu
 function withPowerCut({ schedule, recording: { endedAt: at } }: Tried): Schedule {
   const { topology, tuning, steps } = schedule
   const forMs = tuning.callTimeoutMs
-  const cuts = fleetOf(topology)
-    .filter((machine) => machineOf(topology, machine)?.spare !== true)
-    .map((machine): Step => ({ when: { at }, do: 'power-cut', machine, forMs }))
+  const cuts = firstFleetOf(topology).map((machine): Step => ({ when: { at }, do: 'power-cut', machine, forMs }))
   return { ...schedule, tuning: { ...tuning, stormMs: at + 2 * forMs }, steps: [...steps, ...cuts] }
 }
 

@@ -16,10 +16,10 @@ export function* findUnits(terminal: Terminal, argumentsGiven: readonly string[]
     if (unit) found.push(unit)
     else missing.push(name)
   }
-  // any server that is not fleet's has no such unit either, and fails here
-  if (found.length === 0) yield* listMachines(terminal.api)
-  if (found.length === 0) terminal.err('Units not found in registry')
-  else for (const name of missing) terminal.err(`Unit ${name} not found in registry`)
+  if (found.length === 0) {
+    yield* listMachines(terminal.api) // any server that is not fleet's has no such unit either, and fails here
+    terminal.err('Units not found in registry')
+  } else for (const name of missing) terminal.err(`Unit ${name} not found in registry`)
   return found
 }
 

@@ -48,6 +48,12 @@ export const lastStates = memoised(
     new Map(eventsOf(view, 'unit.state').map((state) => [placeOf(state), state])),
 )
 
+/** What each machine has shown last of the unit. */
+export const lastStatesOf = (view: View, unit: string): readonly EventOf<'unit.state'>[] =>
+  lastByUnit(view).get(unit) ?? []
+
+const lastByUnit = memoised((view) => Map.groupBy(lastStates(view).values(), ({ unit }) => unit))
+
 /** By the machine's id in the registry. */
 export const statesAt = timelinesOf('unit.state', ({ machine }) => machine)
 export const fencedOf = timelinesOf('fleet.fenced', ({ machine }) => machine)

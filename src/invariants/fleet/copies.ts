@@ -18,6 +18,13 @@ export interface Copy {
 /** How a process ends by a fence, or once the time of its stop is up. */
 export const KILLED = 'killed by SIGKILL'
 
+/** Neither a fence nor systemd has ended the process. */
+export const isOwnEnd = ({ asked, how }: EventOf<'unit.down'>): boolean => asked !== true && how !== KILLED
+
+/** One process, among those of all machines. */
+export const processOf = ({ machine, process }: Pick<EventOf<'unit.up'>, 'machine' | 'process'>): string =>
+  `${machine} ${process}`
+
 type Mutable<T> = { -readonly [Name in keyof T]: T[Name] }
 
 /** In the order in which they came up. */

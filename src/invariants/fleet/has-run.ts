@@ -10,7 +10,7 @@ import type { Reboot, View } from '../history/view.ts'
 import { tiesOf, triggeredBy } from '../rules/ties.ts'
 import { type ActiveTime, activeTimesOf } from './active-times.ts'
 import { byFleetId, offOf, placeByFleetId, statesOn, timelinesOf } from './by-subject.ts'
-import { KILLED } from './copies.ts'
+import { isOwnEnd } from './copies.ts'
 import { everyUnitOf, registryDuring } from './registry-history.ts'
 
 /** How long systemd lets a start take, unless the unit file says otherwise (DefaultTimeoutStartSec). */
@@ -76,9 +76,6 @@ function endedWell(view: View, down: EventOf<'unit.down'>): boolean {
 
 export const isFailure = ({ active, sub }: EventOf<'unit.state'>): boolean =>
   active === 'failed' || sub === 'auto-restart'
-
-/** Neither a fence nor systemd has ended the process. */
-export const isOwnEnd = ({ asked, how }: EventOf<'unit.down'>): boolean => asked !== true && how !== KILLED
 
 const downsDuring = (view: View, { from, end }: ActiveTime): readonly EventOf<'unit.down'>[] =>
   [...downsOf(view, from.unit).between(from.at, (end?.at ?? Infinity) + CLOCK_SLACK_MS)].filter(

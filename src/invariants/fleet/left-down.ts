@@ -5,14 +5,12 @@ import type { Job, Snapshot } from '../../fleet/snapshot.ts'
 import type { Unit } from '../../fleet/unit.ts'
 import type { EventOf } from '../../history/event.ts'
 import type { Tuning } from '../../machine/tuning.ts'
-import { memoised } from '../history/memo.ts'
 import type { View } from '../history/view.ts'
 import { tiesOf } from '../rules/ties.ts'
 import { activeTimesOf } from './active-times.ts'
-import { byFleetId, failedOn, lastStates, offOf, placeOf, statesOn, timelinesOf } from './by-subject.ts'
+import { byFleetId, failedOn, lastStatesOf, offOf, placeOf, statesOn, timelinesOf } from './by-subject.ts'
 import { isFailure, isJob, ranFrom, START_MS, type Stay, wentWithAnother } from './has-run.ts'
-import { registryOf } from './registry-history.ts'
-import type { RegistryVersion } from './registry-version.ts'
+import { changesOf, registryOf } from './registry-history.ts'
 import { answeringOf } from './serving.ts'
 import { whyNotRun } from './why-not-run.ts'
 
@@ -23,7 +21,7 @@ export function leftDown(view: View, name: string): string | undefined {
   const registry = registryOf(view).at(-1)?.snapshot
   const job = registry?.jobs.get(name)
   if (registry === undefined || job?.unit === undefined || job.targetState !== 'launched') return undefined
-  for (const last of lastByUnit(view).get(name) ?? []) {
+  for (const last of lastStatesOf(view, name)) {
     const { machine, load, at } = last
     const off = offOf(view, machine).lastUntil(Infinity)?.at ?? -1
     if (load === 'not-found' || at <= off || (job.target !== machine && !job.unit.requirements.global)) continue
@@ -36,8 +34,6 @@ export function leftDown(view: View, name: string): string | undefined {
   }
   return undefined
 }
-
-const lastByUnit = memoised((view) => Map.groupBy(lastStates(view).values(), ({ unit }) => unit))
 
 function isDown(view: View, { jobs }: Snapshot, unit: Unit, last: State, stay: Stay): boolean {
   const failed = hasFailed(view, last, stay.since)
@@ -83,19 +79,10 @@ function isSilentAtEnd(view: View, { unit, machine, hash, at }: State): boolean 
 /** Since when the registry has asked for this file, state and place without a break. */
 function askedSince(view: View, { name, targetState, target, unit }: Job): number {
   let since: number | undefined
-  for (const { at, snapshot } of changesOf(view).get(name) ?? []) {
+  for (const { at, snapshot } of changesOf(view, name)) {
     const then = snapshot.jobs.get(name)
     const isSame = then?.targetState === targetState && then?.target === target && then?.unit?.hash === unit?.hash
     since = isSame ? (since ?? at) : undefined
   }
   return since ?? 0
 }
-
-/** By unit, the versions of the registry that changed it. */
-const changesOf = memoised((view) => {
-  const changes = new Map<string, RegistryVersion[]>()
-  for (const version of registryOf(view)) {
-    for (const { name } of version.jobs) changes.set(name, [...(changes.get(name) ?? []), version])
-  }
-  return changes
-})

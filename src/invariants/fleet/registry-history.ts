@@ -7,7 +7,7 @@ import type { MachineId } from '../../history/event.ts'
 import { machineOf, registeredAs, type Topology } from '../../machine/topology.ts'
 import { isCalm } from '../history/calm.ts'
 import { memoised } from '../history/memo.ts'
-import { RegistryVersions } from './registry-version.ts'
+import { type RegistryVersion, RegistryVersions } from './registry-version.ts'
 import { VersionedRegistry } from './versioned-registry.ts'
 import type { View } from '../history/view.ts'
 
@@ -117,3 +117,18 @@ const unitKey = (name: string, hash: string): string => `${name} ${hash}`
 /** The unit as it was when its file had this hash. */
 export const unitOf = (view: View, name: string, hash: string): Unit | undefined =>
   unitsOf(view).get(unitKey(name, hash))
+
+/** The versions of the registry that changed the unit. */
+export const changesOf = (view: View, unit: string): readonly RegistryVersion[] => changesByUnit(view).get(unit) ?? []
+
+const changesByUnit = memoised((view) => {
+  const changes = new Map<string, RegistryVersion[]>()
+  for (const version of registryOf(view)) {
+    for (const name of new Set(version.jobs.map((job) => job.name))) {
+      const its = changes.get(name) ?? []
+      its.push(version)
+      changes.set(name, its)
+    }
+  }
+  return changes
+})

@@ -3,7 +3,7 @@
 
 import { kindOfUnit } from '../../fleet/unit-file/names.ts'
 import type { EventOf, MachineId } from '../../history/event.ts'
-import { copiesOf, endOf } from './copies.ts'
+import { copiesOf, endOf, processOf } from './copies.ts'
 import { eventsAmong, eventsOf } from '../history/kinds.ts'
 import { memoised } from '../history/memo.ts'
 import type { View } from '../history/view.ts'
@@ -58,8 +58,6 @@ export const canAnswer = (view: View, unit: string): boolean => answerers(view).
 const answerers = memoised(
   (view): ReadonlySet<string> => new Set(eventsOf(view, 'unit.answers').map(({ unit }) => kindOfUnit(unit))),
 )
-
-const processOf = ({ machine, process }: Pick<Word, 'machine' | 'process'>): string => `${machine} ${process}`
 
 function answering(words: readonly Word[], end: number): readonly Pick<Serving, 'from' | 'until'>[] {
   const spans: Pick<Serving, 'from' | 'until'>[] = []

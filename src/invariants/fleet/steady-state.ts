@@ -10,7 +10,7 @@ import { eventsAmong, eventsOf } from '../history/kinds.ts'
 import { leftDown } from './left-down.ts'
 import { failingTrigger, loneTrigger } from './triggers.ts'
 import { clock } from '../history/clock.ts'
-import { registryDuring, registryOf } from './registry-history.ts'
+import { changesOf, registryDuring, registryOf } from './registry-history.ts'
 import type { RegistryVersion } from './registry-version.ts'
 import { answeringOf, canAnswer } from './serving.ts'
 import type { View } from '../history/view.ts'
@@ -127,8 +127,7 @@ function unmet(view: View, unit: Unit): string {
 /** Whether the unit had its chance: it was to run until the end, until it failed, or for as long as a start may take. */
 function hadItsTime(view: View, name: string): boolean {
   let from: number | undefined
-  for (const { at, jobs, snapshot } of registryOf(view)) {
-    if (!jobs.some((job) => job.name === name)) continue
+  for (const { at, snapshot } of changesOf(view, name)) {
     const isWanted = snapshot.jobs.get(name)?.targetState === 'launched'
     if (isWanted) from ??= at
     else if (from !== undefined) {

@@ -6,7 +6,7 @@ import type { Unit } from '../../fleet/unit.ts'
 import { eventsOf } from '../history/kinds.ts'
 import type { View } from '../history/view.ts'
 import { triggeredBy } from '../rules/ties.ts'
-import { lastStates, placeOf } from './by-subject.ts'
+import { lastStates, lastStatesOf, placeOf } from './by-subject.ts'
 import { ranFrom } from './has-run.ts'
 import { registryOf } from './registry-history.ts'
 import { whyNotRun } from './why-not-run.ts'
@@ -21,10 +21,8 @@ export function loneTrigger(view: View, unit: Unit): string | undefined {
   if (service === undefined || isOnEveryMachine(service) || acceptsItself(unit)) return undefined
   // an image of one's own may bring any unit
   if (view.topology.machines.some(({ image }) => image !== undefined)) return undefined
-  const shown = lastStates(view)
-  const lone = [...shown.values()].find(
-    ({ unit: name, machine, load }) =>
-      name === unit.name && load === 'loaded' && !shown.has(placeOf({ unit: service, machine })),
+  const lone = lastStatesOf(view, unit.name).find(
+    ({ machine, load }) => load === 'loaded' && !lastStates(view).has(placeOf({ unit: service, machine })),
   )
   return lone && `has nothing to start on ${lone.machine}: ${service} is not there (MachineOf= keeps the two together)`
 }

@@ -4,7 +4,7 @@ import type { EventOf } from '../../history/event.ts'
 import { eventsOf } from '../history/kinds.ts'
 import type { View } from '../history/view.ts'
 import { byFleetId } from './by-subject.ts'
-import { KILLED } from './copies.ts'
+import { isOwnEnd } from './copies.ts'
 import type { Stay } from './has-run.ts'
 
 /**
@@ -24,8 +24,7 @@ export function whyNotRun(view: View, unit: string, stay?: Stay): string {
   if (task && stay) return `could not be started on ${task.machine} (${task.why})`
   if (task) return `has not run: ${task.machine} could not ${task.task} it (${task.why})`
   const ended = last('unit.down')
-  const isStopped = ended?.asked === true || ended?.how === KILLED
-  if (ended && !isStopped) return `ended by itself on ${ended.machine}: ${ended.how}`
+  if (ended && isOwnEnd(ended)) return `ended by itself on ${ended.machine}: ${ended.how}`
   const shown = last('unit.state')
   if (shown?.active === 'active') return `runs on ${shown.machine} and has not answered`
   if (ended && stay) return `was stopped on ${ended.machine}, as with a unit that it is bound to, and not started again`
