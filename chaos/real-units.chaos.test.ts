@@ -96,6 +96,25 @@ test('a unit that fails says why, in the words of whoever refused', async () => 
   expect(of(events, 'unit.down').filter(({ asked }) => asked)).toEqual([])
 }, 180_000)
 
+test('a container that a unit has detached is missed when it ends, and no other unit is blamed', async () => {
+  const started = (unit: string, flag: string): Step => ({
+    ...{ when: { at: 0 }, do: 'start-unit', machine: 'm0', unit },
+    file: `[Service]\nType=oneshot\nRemainAfterExit=yes\nExecStart=/usr/bin/docker run -d --name %p-%i ${image} ${flag}\n`,
+  })
+  const schedule: Schedule = {
+    ...scheduleOf(1, [started('web@well.service', '-host=0.0.0.0'), started('web@lost.service', '-no-such-flag')]),
+    apps: { 'web@lost.service': { ends: { afterMs: 1, code: 2 } } },
+  }
+  await using world = dockerWorld()
+  const { recording, judgement } = await runTrial(world, schedule, reference)
+  const detached = of(recording.events, 'unit.detached').map(({ unit, container }) => `${unit} ${container}`)
+  expect(detached.toSorted()).toEqual(['web@lost.service web-lost', 'web@well.service web-well'])
+  expect(of(recording.events, 'unit.detached-ended')).toMatchObject([{ unit: 'web@lost.service', code: 2 }])
+  expect(judgement.invariants.find(({ id }) => id === 'steady-state')?.verdict).toMatchObject({
+    why: expect.stringMatching(/^web@lost.service [^;]* web-lost exited with 2[^;]*$/),
+  })
+}, 180_000)
+
 test('systemd says why where it is alone in knowing, and nothing on the machine has written a line yet', async () => {
   const file = '[Service]\nEnvironmentFile=/etc/web.env\nExecStart=/usr/bin/app\n'
   const schedule = scheduleOf(1, [{ when: { at: 0 }, do: 'start-unit', machine: 'm0', unit: 'web.service', file }])

@@ -109,7 +109,43 @@ test('nor is a global unit that one machine cannot start', () => {
   )
 })
 
+const DETACHED = ['Type=oneshot', 'RemainAfterExit=yes']
+const detach = (flags: string, command: string): string => `ExecStart=/usr/bin/docker run -d ${flags} web ${command}`
+const DIES = '/usr/bin/app --exit 3 --after-ms 20000'
+
+test.each<[string, readonly string[]]>([
+  ['that ends', [detach('--name web', DIES)]],
+  ['that ends before the unit is active', [detach('--name web', 'false'), 'ExecStartPost=/usr/bin/sleep 1']],
+  ['that ends whenever its engine starts it again', [detach('--name web --restart always', DIES)]],
+  ['beside one that runs', [detach('--name web', 'false'), detach('--name other', '/usr/bin/app')]],
+  [
+    'that was made before',
+    [`ExecStartPre=/usr/bin/docker create --name web web false`, 'ExecStart=/usr/bin/docker start web'],
+  ],
+])('a unit is not up without its detached container: one %s', (_, lines) => {
+  expect(said([start('web.service', ...DETACHED, ...lines)])).toMatch(/without its container: web exited with [13],/)
+})
+
 test.each<[string, readonly object[]]>([
+  [
+    'a detached container that runs',
+    [start('web.service', ...DETACHED, detach('--rm --name web', '/usr/bin/app')), CUT],
+  ],
+  ['one that is there for its volumes', [start('data.service', ...DETACHED, detach('--name data', 'true'))]],
+  [
+    'one that its unit has killed',
+    [start('web.service', ...DETACHED, detach('--name web', '/usr/bin/app'), 'ExecStartPost=/usr/bin/docker kill web')],
+  ],
+  [
+    'one that failed in a start before',
+    [
+      start(
+        'web.service',
+        `ExecStart=/bin/sh -c 'if ${ONCE}; then docker run -d web false; sleep 1; exit 1; fi; exec /usr/bin/app'`,
+        'Restart=always',
+      ),
+    ],
+  ],
   [
     'a unit that clears up first',
     [start('web.service', 'ExecStartPre=-/usr/bin/docker rm web', `ExecStart=${RUN}`), CUT],

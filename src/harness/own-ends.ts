@@ -9,12 +9,18 @@ import { type AppSpecs, namesOfImage, specOf } from '../machine/app-spec.ts'
 import type { Schedule } from '../schedule/schedule.ts'
 import { broughtFile } from './expected.ts'
 
+/** A unit's main process, or a container that it has detached. */
+type Copy = EventOf<'unit.up' | 'unit.detached'>
+
+const nameOf = (event: Copy | EventOf<'unit.down' | 'unit.detached-ended'>): string =>
+  event.kind === 'unit.up' || event.kind === 'unit.down' ? event.process : `container ${event.container}`
+
 export class OwnEnds {
   readonly #apps: AppSpecs
   /** By unit or template: how long its program runs, by the file that it was given last. */
   readonly #runsMs = new Map<string, number | undefined>()
   /** The copies that run of units whose end has not been seen yet, and when each is to end. */
-  readonly #due = new Map<EventOf<'unit.up'>, number>()
+  readonly #due = new Map<Copy, number>()
   readonly #seen = new Set<string>()
 
   constructor({ steps, apps = {} }: Pick<Schedule, 'steps' | 'apps'>) {
@@ -25,12 +31,12 @@ export class OwnEnds {
   }
 
   see(event: Event): void {
-    if (event.kind === 'unit.up') this.#began(event)
-    if (event.kind !== 'unit.down' && event.kind !== 'machine.off') return
+    if (event.kind === 'unit.up' || event.kind === 'unit.detached') this.#began(event)
+    if (event.kind !== 'unit.down' && event.kind !== 'unit.detached-ended' && event.kind !== 'machine.off') return
     for (const [copy, dueAt] of this.#due) {
-      if (copy.machine !== event.machine || (event.kind === 'unit.down' && event.process !== copy.process)) continue
+      if (copy.machine !== event.machine || (event.kind !== 'machine.off' && nameOf(event) !== nameOf(copy))) continue
       this.#due.delete(copy)
-      if (event.kind === 'unit.down' && event.at >= dueAt) this.#seen.add(copy.unit)
+      if (event.kind !== 'machine.off' && event.at >= dueAt) this.#seen.add(copy.unit)
     }
   }
 
@@ -39,7 +45,7 @@ export class OwnEnds {
     return [...this.#due].some(([{ unit }, dueAt]) => dueAt <= at && !this.#seen.has(unit))
   }
 
-  #began(copy: EventOf<'unit.up'>): void {
+  #began(copy: Copy): void {
     const { unit, at } = copy
     const ms =
       this.#runsMs.get(this.#runsMs.has(unit) ? unit : kindOfUnit(unit)) ?? specOf(this.#apps, unit, [])?.ends?.afterMs

@@ -123,6 +123,16 @@ export type ServiceFact =
       readonly result: string
       readonly says: string
     }
+  /** A container runs that the unit has left to itself, as by `docker run -d`: systemd will not see its end. */
+  | { readonly kind: 'unit.detached'; readonly machine: MachineId; readonly unit: string; readonly container: string }
+  /** Such a container has ended, and nobody had told it to. */
+  | {
+      readonly kind: 'unit.detached-ended'
+      readonly machine: MachineId
+      readonly unit: string
+      readonly container: string
+      readonly code: number
+    }
   /** The simulation knows nothing of this program or image: it is taken for an app that runs until it is stopped. */
   | {
       readonly kind: 'unit.assumed'

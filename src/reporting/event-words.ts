@@ -139,6 +139,8 @@ function wordsFor(event: Event): string {
     case 'unit.answers':
     case 'unit.silent':
     case 'unit.failed':
+    case 'unit.detached':
+    case 'unit.detached-ended':
     case 'unit.assumed':
       return fleetWords(event)
     case 'phase':

@@ -51,6 +51,10 @@ export function fleetWords(event: EventOf<FleetKind>): string {
       return `${event.unit} does not answer any more on ${event.machine}: ${event.why}`
     case 'unit.failed':
       return `${event.unit} failed on ${event.machine} (${event.result})${event.says === '' ? '' : `: ${event.says}`}`
+    case 'unit.detached':
+      return `${event.unit} runs the container ${event.container} detached on ${event.machine}`
+    case 'unit.detached-ended':
+      return `the detached container ${event.container} of ${event.unit} has exited with ${event.code} on ${event.machine}`
     case 'unit.assumed':
       return `${event.unit} on ${event.machine} is ${assumptionWords(event)}`
   }

@@ -120,7 +120,7 @@ const SHOWN: ReadonlySet<Event['kind']> = new Set([
   ...(['machine.off', 'boot.started', 'boot.slot', 'boot.good', 'boot.unhealthy', 'reboot.asked'] as const),
   ...(['reboot.started', 'lock.granted', 'lock.released', 'rollout.granted', 'update.installed'] as const),
   ...(['update.refused', 'update.failed', 'update.rolled-back', 'engine.leads', 'unit.placed', 'unit.up'] as const),
-  ...(['unit.silent', 'unit.failed'] as const),
+  ...(['unit.silent', 'unit.failed', 'unit.detached-ended'] as const),
   ...(['unit.down', 'store.leader', 'store.quorum', 'step.applied', 'step.witnessed', 'step.mended'] as const),
   ...(['step.skipped', 'operator.answered', 'harness.fault', 'phase', 'quiet'] as const),
 ])

@@ -9,6 +9,7 @@ import type { View } from '../history/view.ts'
 import { tiesOf } from '../rules/ties.ts'
 import { activeTimesOf } from './active-times.ts'
 import { byFleetId, failedOn, lastStatesOf, offOf, placeOf, statesOn, timelinesOf } from './by-subject.ts'
+import { lostContainer } from './detached.ts'
 import { isFailure, isJob, ranFrom, START_MS, type Stay, wentWithAnother } from './has-run.ts'
 import { changesOf, registryOf } from './registry-history.ts'
 import { answeringOf } from './serving.ts'
@@ -26,6 +27,8 @@ export function leftDown(view: View, name: string): string | undefined {
     const off = offOf(view, machine).lastUntil(Infinity)?.at ?? -1
     if (load === 'not-found' || at <= off || (job.target !== machine && !job.unit.requirements.global)) continue
     if (last.sub === 'running' && isSilentAtEnd(view, last)) return `does not answer in the end on ${machine}`
+    const lost = last.active === 'active' ? lostContainer(view, last) : undefined
+    if (lost !== undefined) return lost
     if (last.active === 'active' && !hasFailed(view, last, off)) continue
     const stay = { machine, since: Math.max(askedSince(view, job), off) }
     if (!isDown(view, registry, job.unit, last, stay)) continue

@@ -6,7 +6,7 @@ import type { UnitName } from '../../fleet/unit.ts'
 import type { Port, Reply } from '../../runtime/host.ts'
 import { fail, ok } from '../../runtime/operation.ts'
 import { RandomStream } from '../../runtime/random.ts'
-import { Engine } from './engine/engine.ts'
+import { type DetachedObserver, Engine } from './engine/engine.ts'
 import { Images } from './engine/images.ts'
 import type { Clock } from './power-timers.ts'
 import type { AppSpecs } from '../../machine/app-spec.ts'
@@ -16,7 +16,7 @@ import { programsOf } from './programs/programs.ts'
 import { codeOf, exited, type Running } from './programs/running.ts'
 
 /** What the world is told of units' main processes. */
-export interface ProcessObserver {
+export interface ProcessObserver extends DetachedObserver {
   up(process: ProcessId, command: Command): void
   /** @param asked its manager had sent it a SIGTERM */
   down(process: ProcessId, command: Command, exit: Exit, asked: boolean): void
@@ -215,7 +215,14 @@ export class SimProcesses {
     const random = new RandomStream(this.#seed, `engine:${this.#machine}`)
     const { apps = {}, isOnline = () => true, pullMs = PULL_MS } = this.#around
     const images = new Images({ clock: this.#clock, random, specs: apps, isOnline, pullMs })
-    return new Engine({ clock: this.#clock, ports: this.#ports, random, images, launch: this.#launch })
+    return new Engine({
+      clock: this.#clock,
+      ports: this.#ports,
+      random,
+      images,
+      launch: this.#launch,
+      observer: this.#observer,
+    })
   }
 
   /** @throws Error: nobody can know of a process that this boot has not started */

@@ -34,6 +34,9 @@ export function unitRecorder(
         world.record({ kind: 'unit.silent', machine, unit, process, why: 'nothing listens any more' })
       }
     },
+    detached: (unit, container) => world.record({ kind: 'unit.detached', machine, unit, container }),
+    detachedEnded: (unit, container, code) =>
+      world.record({ kind: 'unit.detached-ended', machine, unit, container, code }),
     assumed: (unit, program) => assume(unit, program),
     letPass: (unit, command) => assume(unit, command, { isGuard: true }),
   }

@@ -21,7 +21,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     const { on, rest } = flagsOf('start', args)
     const [first] = rest.map((name) => client.find(name))
     if (first && rest.length === 1 && on.has('attach')) return startAttached(client, first)
-    each(client, rest, (container, answer) => client.engine.start(container, answer))
+    each(client, rest, (container, answer) => client.engine.start(container, client.order.unit, answer))
   },
   stop: (client, args) => {
     const { rest, values } = flagsOf('stop', args)
@@ -34,7 +34,9 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   restart: (client, args) => {
     const { rest } = flagsOf('restart', args)
     each(client, rest, (container, answer) =>
-      client.engine.stop(container, container.made.stopMs, () => client.engine.start(container, answer)),
+      client.engine.stop(container, container.made.stopMs, () =>
+        client.engine.start(container, container.detachedBy, answer),
+      ),
     )
   },
   kill: (client, args) => {

@@ -53,6 +53,8 @@ export class Container implements Place {
   stoppedByHand = false
   /** Whether it is expected to run until it is stopped. An image of which nothing is known does what is expected. */
   isDaemon = true
+  /** The unit that has started it last, if that did not attach to it. */
+  detachedBy: UnitName | undefined
   /** How often in a row its policy has started it again. */
   restarts = 0
   /** Undefined while it does not run. */
@@ -134,6 +136,7 @@ export class Container implements Place {
       this.exitCode = LOST_CODE
     }
     this.program = undefined
+    this.detachedBy = undefined
     this.answering = null
     this.watchers.clear()
     this.#holds = []

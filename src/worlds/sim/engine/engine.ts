@@ -22,6 +22,14 @@ export interface EngineParts {
   readonly images: Images
   /** Undefined: there is no such program. */
   readonly launch: (order: Order, place: Place, watcher: Watcher) => Running | undefined
+  readonly observer: DetachedObserver
+}
+
+/** Is told of containers that a unit has started and left to themselves. */
+export interface DetachedObserver {
+  detached?(unit: UnitName, container: string): void
+  /** Nobody had told it to end. */
+  detachedEnded?(unit: UnitName, container: string, code: number): void
 }
 
 /** Called when a request is done, or with the engine's error message. */
@@ -83,12 +91,16 @@ export class Engine {
     return undefined
   }
 
-  /** Starts a container, unless it runs. */
-  start(container: Container, answer: Answered): void {
+  /**
+   * Starts a container, unless it runs.
+   * @param detachedBy undefined: whoever starts it is attached to it
+   */
+  start(container: Container, detachedBy: UnitName | undefined, answer: Answered): void {
     if (container.state === 'running') return answer()
     this.#parts.clock.after(this.#parts.random.between(...START_MS), () => {
       if (container.state === 'running') return answer()
       container.stoppedByHand = false
+      container.detachedBy = detachedBy
       answer(this.#startNow(container))
     })
   }
@@ -192,6 +204,7 @@ export class Engine {
       container.state = 'created'
       return `failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: exec: "${argv[0] ?? ''}": executable file not found in $PATH: unknown`
     }
+    if (container.detachedBy !== undefined) this.#parts.observer.detached?.(container.detachedBy, container.name)
     container.program.begin()
     return undefined
   }
@@ -202,7 +215,9 @@ export class Engine {
     container.exitCode = codeOf(exit)
     container.program = undefined
     container.answering = null
-    const told = exited(container.exitCode, exit.says)
+    const { detachedBy, exitCode, name, stoppedByHand } = container
+    if (detachedBy !== undefined && !stoppedByHand) this.#parts.observer.detachedEnded?.(detachedBy, name, exitCode)
+    const told = exited(exitCode, exit.says)
     if (container.made.removes) {
       this.remove(container, false, () => container.tellEnd(told))
       return

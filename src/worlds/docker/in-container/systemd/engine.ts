@@ -1,6 +1,7 @@
 // A client of the machine's own Docker engine, for the containers that units run.
 
 import { request } from 'node:http'
+import { createInterface } from 'node:readline'
 
 const SOCKET = '/run/docker.sock'
 
@@ -55,6 +56,38 @@ export async function runningContainers(): Promise<readonly RunningContainer[]> 
 
 /** Kills a container, which its engine does not start again. One that has ended is left alone. */
 export const killContainer = async (id: string): Promise<void> => void (await ask('POST', `/containers/${id}/kill`))
+
+/** Something has happened to a container. */
+export interface ContainerEvent {
+  /** Such as `attach`, `start`, `kill` or `die`. */
+  readonly action: string
+  readonly id: string
+  /** Unix time in milliseconds. */
+  readonly at: number
+  /** `name` and `image`; the number of the `signal` of a kill; the `exitCode` of an end. */
+  readonly attributes: Readonly<Record<string, string>>
+}
+
+interface Told {
+  readonly Action: string
+  readonly Actor: { readonly ID: string; readonly Attributes: Readonly<Record<string, string>> }
+  readonly timeNano: number
+}
+
+const OF_CONTAINERS = encodeURIComponent(JSON.stringify({ type: ['container'] }))
+
+/** Tells what has happened to containers since the engine has started, and what happens until it ends. */
+export function followContainers(tell: (event: ContainerEvent) => void): void {
+  const asked = request({ socketPath: SOCKET, path: `${API}/events?since=1&filters=${OF_CONTAINERS}` }, (response) => {
+    const lines = createInterface({ input: response }).on('error', () => {}) // the engine has ended
+    lines.on('line', (line) => {
+      if (response.statusCode !== 200 || !line.endsWith('}')) return
+      const { Action: action, Actor, timeNano } = JSON.parse(line) as Told
+      tell({ action, id: Actor.ID, at: timeNano / 1e6, attributes: Actor.Attributes })
+    })
+  })
+  asked.on('error', () => {}).end() // an engine that has failed is reported by its unit
+}
 
 /** Each once, although it is published on IPv4 and IPv6. */
 export const portsIn = (ports: readonly number[]): readonly number[] => [...new Set(ports)].toSorted((a, b) => a - b)

@@ -6,6 +6,8 @@ import type { UnitName } from '../../../../fleet/unit.ts'
 import { AppMonitor, type AppMonitorOptions } from './app-monitor.ts'
 import { abortMachine } from './abort-machine.ts'
 import type { Properties } from './client.ts'
+import { DetachedContainers } from './detached.ts'
+import { followContainers } from './engine.ts'
 import { Failures, type FailuresOptions } from './failures.ts'
 import { MainProcesses, type Say } from './main-processes.ts'
 import type { UnitObserver } from './manager.ts'
@@ -27,6 +29,8 @@ export class UnitRecorder implements UnitObserver {
   readonly #processes: MainProcesses
   readonly #failures: Failures
   readonly #apps: AppMonitor
+  readonly #detached: DetachedContainers
+  #engineRuns = false
 
   constructor(options: UnitRecorderOptions) {
     const { machine, boot, apps, say, check, answers, lastWords } = options
@@ -34,11 +38,13 @@ export class UnitRecorder implements UnitObserver {
     this.#processes = new MainProcesses(machine, boot, say)
     this.#failures = new Failures({ machine, lastWords, say })
     this.#apps = new AppMonitor({ machine, apps, check, answers, say: (fact) => say(fact, Date.now()) })
+    this.#detached = new DetachedContainers(machine, say)
   }
 
   hear(unit: LoadedUnit, properties: Properties): void {
     this.#processes.hear(unit.name, unit.read?.hash ?? unit.file.hash, properties)
     this.#failures.hear(unit.name, properties)
+    this.#detached.hearUnit(unit.name, unit.file.text, properties)
     const { group } = unit
     if (group === undefined || !this.#processes.running(unit.name)) return
     void this.#apps.watch(unit.name, () => {
@@ -48,9 +54,12 @@ export class UnitRecorder implements UnitObserver {
     })
   }
 
-  /** Aborts the machine when its Docker engine has failed, since no unit is to blame for that. */
+  /** Follows the machine's Docker engine while that runs. Aborts the machine when it has failed, since no unit is to blame for that. */
   hearOther(unit: UnitName, { ActiveState: active }: Properties): void {
-    if (unit === ENGINE && active === 'failed') void this.#options.lastWords(unit, 0).then(abortMachine)
+    if (unit !== ENGINE || active === undefined) return
+    if (active === 'failed') void this.#options.lastWords(unit, 0).then(abortMachine)
+    if (active === 'active' && !this.#engineRuns) followContainers((event) => this.#detached.hearEngine(event))
+    this.#engineRuns = active === 'active' || active === 'reloading'
   }
 
   jobEnded(unit: UnitName, result: string): void {
