@@ -37,6 +37,13 @@ afterEach(async () => {
 })
 
 describe('a folder of units', () => {
+  test('leaves out the template of a socket that accepts connections, whose instances nobody else is to start', async () => {
+    const socket = (accept: string): string => `[Socket]\nListenStream=7\nAccept=${accept}\n`
+    await put({ 'echo.socket': socket('Yes'), 'echo@.service': APP, 'web.socket': socket('no'), 'web@.service': APP })
+    expect(readUnits(folder).map(({ name }) => name)).toEqual(['echo.socket', 'web.socket', 'web@.service'])
+    expect(warned).toMatch(/echo@.service: echo.socket is to start it for each connection/)
+  })
+
   test('is read with its sub-folders, and every file that is left out is named with the reason', async () => {
     await put({
       'web@.service': `\ufeff${APP}`,
