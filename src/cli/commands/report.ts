@@ -23,7 +23,7 @@ const widest = Math.max(...formats.map(({ id }) => id.length))
 export const reportOptions = (command: Command): Command =>
   command
     .argument('<run>', "the run's directory, or its result.json")
-    .option('--format <name>', 'how to show it: see below', 'terminal')
+    .option('--format <format>', 'how to show it: see below', 'terminal')
     .option('--out <file>', 'write it there')
     .addHelpText(
       'after',

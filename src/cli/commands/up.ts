@@ -50,7 +50,7 @@ export const UP_PORT = 4915
 
 export const upOptions = (command: Command): Command =>
   command
-    .option('--topology <name>', 'tripledouble, 5-2, or a schedule with machines of your own', 'tripledouble')
+    .option('--topology <topology>', 'tripledouble, 5-2, or a schedule with machines of your own', 'tripledouble')
     .addOption(
       new Option('--pace <name>', 'how fast: leisurely is for people, realistic has the times of production')
         .choices(Object.keys(PACES))

@@ -35,6 +35,9 @@ test('a real bash completes commands, options, and what these take', async () =>
   const expected = {
     'seatrial fleetc': ['fleetctl'],
     'seatrial hunt l': [],
+    'seatrial help hu': ['hunt'],
+    'seatrial report x --format ju': ['junit'],
+    'seatrial up --topology 5': ['5-2'],
     'seatrial run talk/trio-': ['talk/trio-greedy', 'talk/trio-lost'],
     'seatrial run comp': ['completion.test.ts'],
     'seatrial run x --world ': ['sim', 'docker'],

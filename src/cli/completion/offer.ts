@@ -43,7 +43,7 @@ function placeOf(program: Command, words: readonly string[]): Place {
   for (const word of words) {
     if (open) open = undefined
     else if (word.startsWith('-')) open = takesValue(optionOf(command, word))
-    else {
+    else if (word !== 'help' || given > 0) {
       const next = given === 0 ? command.commands.find((each) => each.name() === word) : undefined
       if (next) command = next
       else given++

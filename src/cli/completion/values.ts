@@ -17,11 +17,15 @@ const files = async (): Promise<Values> => [FILES]
 
 const schedules = async (): Promise<Values> => [...(await import('../scenarios.ts')).scenarioNames(), FILES]
 
+const topologies = async (): Promise<Values> => [
+  ...Object.keys((await import('../../machine/topologies.ts')).TOPOLOGIES),
+  ...(await schedules()),
+]
+
 const VALUES: Readonly<Record<string, (asked: Asked) => Promise<Values>>> = {
-  schedule: async ({ command }) =>
-    command === 'run'
-      ? schedules()
-      : [...Object.keys((await import('../../machine/topologies.ts')).TOPOLOGIES), ...(await schedules())],
+  schedule: ({ command }) => (command === 'run' ? schedules() : topologies()),
+  topology: topologies,
+  format: async () => (await import('../../reporting/formats/index.ts')).formats.map(({ id }) => id),
   cluster: schedules,
   id: async () => (await import('../../invariants/index.ts')).invariants.map(({ id }) => id),
   module: async () => ['reference', FILES],
