@@ -4,8 +4,9 @@ import type { FleetParts } from '../daemon.ts'
 import type { ManagedUnit } from '../manager/manager.ts'
 import { decide } from '../placement/decide.ts'
 import { desiredOn, type DesiredUnit } from '../placement/desired.ts'
-import { lacksUnit } from '../placement/ties.ts'
+import { lacksUnit, startedBy } from '../placement/ties.ts'
 import type { Unit } from '../unit.ts'
+import { withUnknown } from './called.ts'
 
 /**
  * How far the desired units have come. `away`: one is not scheduled or not started yet. `silent`: all of them run, but one
@@ -27,14 +28,19 @@ export function readinessOf({ cache, config, session, manager }: FleetParts): Re
   if (snapshot.machines.get(config.machine)?.session !== session.lease) return 'away'
   if (decide(snapshot).commands.some(({ kind }) => kind === 'schedule')) return 'away'
   const here = new Map(manager.units().map((unit) => [unit.name, unit]))
-  const { units } = desiredOn(snapshot, config.machine)
+  const wanted = desiredOn(snapshot, config.machine)
+  const { units, unknown } = wanted
+  const all = withUnknown(wanted, snapshot, config.machine).units
+  // its start may wait for the claim or the file of a unit that is left as it is
+  const isHeldUp = (unit: Unit): boolean =>
+    unknown.length > 0 && [...startedBy(unit, (name) => all.get(name)?.unit)].some((name) => unknown.includes(name))
   const usable = (name: string): Unit | undefined => {
     const [unit, managed] = [units.get(name)?.unit, here.get(name)]
     return managed && managed.hash === unit?.hash && isRefused(managed.state) ? undefined : unit
   }
   return together(
     [...units].map(([name, desired]) =>
-      lacksUnit(desired.unit, usable) ? 'back' : readinessHere(desired, here.get(name)),
+      lacksUnit(desired.unit, usable) || isHeldUp(desired.unit) ? 'back' : readinessHere(desired, here.get(name)),
     ),
   )
 }
