@@ -57,6 +57,15 @@ test('one that is refused is known to have failed', () => {
   expect(outcomes).toEqual(['fail', 'ok', 'ok'])
 })
 
+test('a disk that refuses its writes is seen to, and to take them again', () => {
+  const lose = { calls: 'disk', applied: false, refused: true, forMs: 2_000 } as const
+  const events = trial(lose, worker({ channel: 'alpha' }), QUICK_UPDATES, 0, { ...ask, when: { at: 3_000 } })
+  expect(events.filter(({ kind }) => kind === 'step.witnessed')).toMatchObject([
+    { verdict: 'seen', evidence: expect.stringContaining('input/output error') },
+    { verdict: 'seen', evidence: expect.stringContaining('answered') },
+  ])
+})
+
 test('a message to the update server is refused with a status, as by a proxy', () => {
   const lose = { calls: 'requests', applied: false, refused: true, forMs: 2_000 } as const
   const events = trial(lose, worker({ channel: 'alpha' }), QUICK_UPDATES, 0, { ...ask, when: { at: 3_000 } })
@@ -162,7 +171,7 @@ test('it says what is lost, and of whom', () => {
   const refused = { ...step, applied: false, refused: true } as const
   expect(loseAnswerFault.words(refused)).toBe("refuse m1's next write to the store")
   expect(loseAnswerFault.notApplicable?.({ ...refused, applied: true }, topology)).toMatch(/expected applied: false/)
-  expect(loseAnswerFault.notApplicable?.({ ...refused, calls: 'disk' }, topology)).toMatch(/expected fill-disk/)
+  expect(loseAnswerFault.notApplicable?.({ ...refused, calls: 'disk' }, topology)).toMatch(/update/)
   expect(loseAnswerFault.notApplicable?.({ ...step, calls: 'disk', lateMs: 5 }, topology)).toMatch(/expected no lateMs/)
   expect(loseAnswerFault.notApplicable?.({ ...step, machine: 'm3', calls: 'requests' }, topology)).toBe(
     '"m3" asks neither a FleetLock nor an update server',

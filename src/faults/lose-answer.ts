@@ -5,7 +5,7 @@
 import fc from 'fast-check'
 import { z } from 'zod'
 import { askCall, type Calls, CALLS } from '../machine/control.ts'
-import { HELD, type LostAnswers, REFUSED, RESET } from '../machine/lost-answers.ts'
+import { DISK_FAILS, HELD, type LostAnswers, REFUSED, RESET } from '../machine/lost-answers.ts'
 import { machineOf, type MachineSpec, membersOf, type Topology } from '../machine/topology.ts'
 import type { Tuning } from '../machine/tuning.ts'
 import { firstOf, type Program } from '../runtime/operation.ts'
@@ -51,7 +51,7 @@ export const loseAnswerFault: Fault<LoseAnswer> = {
         .literal(true)
         .optional()
         .describe(
-          'What is not done is turned away, as by a store that has too much to do; for the update server its proxy answers 502. Absent: nobody says',
+          'What is not done is turned away, as by a store that has too much to do or a disk that is failing; for the update server its proxy answers 502. Absent: nobody says',
         ),
       oneIn: z.int().min(2).optional().describe('Chance takes one in so many, as on a lossy link. Absent: each'),
       count: z.int().positive().optional().describe('How many at most. Absent: all'),
@@ -92,7 +92,6 @@ export const loseAnswerFault: Fault<LoseAnswer> = {
       return 'what is held up is answered, expected neither lateMs nor refused'
     if (heldMs !== undefined && calls === 'disk') return 'a disk keeps the order of its writes, expected no heldMs'
     if (refused && applied) return 'what is refused is not done, expected applied: false'
-    if (refused && calls === 'disk') return 'expected fill-disk for a disk that refuses'
     if (calls === 'disk') return lateMs === undefined ? noUpdateEngineOn(machine, topology) : IN_ORDER
     if (calls !== 'requests') return noMembers(topology)
     const spec = machineOf(topology, machine)
@@ -137,8 +136,8 @@ export const lostCalls = (among: readonly Calls[], { callTimeoutMs }: Tuning): f
     const late = LATEST[calls].map((most) =>
       fc.integer({ min: 1, max: Math.ceil(most * callTimeoutMs) }).map((lateMs) => ({ calls, applied: true, lateMs })),
     )
-    const refused = calls === 'disk' ? [] : [fc.constant({ calls, applied: false, refused: true as const })]
-    return fc.oneof(fc.constant({ calls, applied: false }), fc.constant({ calls, applied: true }), ...refused, ...late)
+    const refused = fc.constant({ calls, applied: false, refused: true as const })
+    return fc.oneof(fc.constant({ calls, applied: false }), fc.constant({ calls, applied: true }), refused, ...late)
   })
 
 /** By how many time-outs a call may be late. A server gives a request up; a member that hung carries a write out whenever it goes on. */
@@ -193,7 +192,7 @@ function* tried(machine: string, calls: Calls, expected: 'lost' | 'answered', tu
   if (outcome.kind !== 'ok') return { verdict: 'inconclusive', evidence: `${machine} was not there to ask` }
   const why = outcome.value === 'ok' ? undefined : JSON.stringify(outcome.value)
   const evidence = `${machine} tries a ${WORDS[calls].join(' ')}: ${why ?? 'answered'}`
-  const isLost = [RESET, REFUSED, HELD].some((words) => why?.includes(words))
+  const isLost = [RESET, REFUSED, DISK_FAILS, HELD].some((words) => why?.includes(words))
   const seen = why === undefined ? 'answered' : isLost ? 'lost' : undefined // there is no store, say
   return { verdict: seen === undefined ? 'inconclusive' : seen === expected ? 'seen' : 'unseen', evidence }
 }

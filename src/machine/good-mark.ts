@@ -7,7 +7,7 @@ import { decodeSlotTable, encodeSlotTable } from '../updates/boot/slots-codec.ts
 import { readFile, writeFile } from '../updates/engine/ports.ts'
 
 /**
- * Marks the running slot good. It must not be given up: a full disk is waited for.
+ * Marks the running slot good. It must not be given up: a disk that fails is waited for.
  * @param everyMs how often a failed write is tried again
  * @throws SlotTableCorrupt
  */

@@ -1,6 +1,6 @@
 // Calls of a machine that end in `unknown` though its store, its servers and the way to them are sound: the connection is reset
 // while a request or its answer is on its way, to a disk as to a server. Or they end in `fail`: whoever is asked has too much to
-// do. Or they only take long. Both worlds put this between a machine's programs and their ports.
+// do, or the disk is failing. Or they only take long. Both worlds put this between a machine's programs and their ports.
 
 import type { MachineFact, MachineId } from '../history/event.ts'
 import type { Host, Port, Reply } from '../runtime/host.ts'
@@ -32,6 +32,9 @@ export const RESET = 'the connection was reset'
 
 /** And of one that is turned away. */
 export const REFUSED = FAILURES.overloaded
+
+/** Of a write that its disk refuses. Unlike a full disk it refuses one to the slot table too. */
+export const DISK_FAILS = 'input/output error'
 
 /** And of one that was held up for longer than it could wait. */
 export const HELD = 'it was held up'
@@ -102,8 +105,8 @@ class LosingPort {
   }
 
   #refusal(raw: unknown): Outcome<unknown> {
-    const status = this.#asked(raw)?.refusedWith
-    return status === undefined ? fail(REFUSED) : ok({ status })
+    const { calls, refusedWith: status } = this.#asked(raw) ?? {}
+    return status === undefined ? fail(calls === 'disk' ? DISK_FAILS : REFUSED) : ok({ status })
   }
 
   /** Keep-alives that may be lost are sent one by one. */

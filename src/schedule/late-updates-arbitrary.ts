@@ -39,17 +39,20 @@ const ORDER_CHANGES = [
   ['boot.slot', 'boot.good'],
 ] as const
 
-/** A disk does not say what became of one of the writes that change the boot order. A reboot then shows what it holds. */
+const DISK_TROUBLES = [{ applied: true }, { applied: false }, { applied: false, refused: true }] as const
+
+/** A disk refuses one of the writes that change the boot order, or does not say what became of it. A reboot then shows what it holds. */
 export function diskInDoubt({ topology, tuning }: Schedule, chance: number): readonly Step[] {
   const rebootable = reboots(topology)
   const machines = updatersOf(topology).filter((id) => rebootable.includes(id))
   const machine = oneOf(machines, chance, 40)
   const [on, told] = oneOf(ORDER_CHANGES, chance, 41) ?? []
-  if (machine === undefined || on === undefined) return []
+  const trouble = oneOf(DISK_TROUBLES, chance, 42)
+  if (machine === undefined || on === undefined || trouble === undefined) return []
   return [
     {
       when: { on, machine, plusMs: 0 },
-      ...{ do: 'lose-answer', machine, calls: 'disk', applied: below(2, chance, 42) === 0, count: 1 },
+      ...{ do: 'lose-answer', machine, calls: 'disk', ...trouble, count: 1 },
       ...(below(2, chance, 43) === 0 && { oneIn: 2 }),
       forMs: tuning.goodAfterMs + tuning.callTimeoutMs,
     },
