@@ -12,8 +12,8 @@ export const METADATA_KEYS = ['zone', 'rack'] as const
 
 type Lines = fc.Arbitrary<readonly string[]>
 
-const sometimes = (oneIn: number, lines: Lines): Lines =>
-  fc.oneof({ weight: oneIn - 1, arbitrary: fc.constant([]) }, { weight: 1, arbitrary: lines })
+const sometimes = <T>(oneIn: number, some: fc.Arbitrary<readonly T[]>): fc.Arbitrary<readonly T[]> =>
+  fc.oneof({ weight: oneIn - 1, arbitrary: fc.constant([]) }, { weight: 1, arbitrary: some })
 
 const all = (...parts: readonly Lines[]): Lines => fc.tuple(...parts).map((lines) => lines.flat())
 
@@ -45,21 +45,34 @@ const ROLES: readonly Role[] = [
 
 const RELATIONS = ['Requires', 'Wants', 'BindsTo', 'PartOf', 'OnFailure'] as const
 
-const forSystemd = (others: readonly string[]): Lines =>
+/** What a unit says to systemd of another one. */
+interface Tie {
+  readonly other: string
+  readonly lines: readonly string[]
+}
+
+const tieTo = (others: readonly string[]): fc.Arbitrary<Tie> =>
   fc
     .tuple(fc.constantFrom(...RELATIONS), fc.constantFrom(...others), fc.boolean())
-    .map(([how, other, waits]) => [`${how}=${other}`, ...(waits ? [`After=${other}`] : [])])
+    .map(([how, other, waits]) => ({ other, lines: [`${how}=${other}`, ...(waits ? [`After=${other}`] : [])] }))
 
 /** A job: it ends by itself, and late enough for faults to come and go while it runs. */
 export const WORKS_AND_ENDS = ' --exit 0 --after-ms 5000'
 
-/** Flags of machine/app.ts. */
-const FLAGS = fc.oneof(
-  { weight: 5, arbitrary: fc.constant('') },
-  {
-    weight: 4,
-    arbitrary: fc.constantFrom(' --stop-ms 300', ' --ignore-term', ' --exit 1 --after-ms 300', WORKS_AND_ENDS),
-  },
+/** @param flags of machine/app.ts */
+const runs = (flags: string, ...more: readonly string[]): readonly string[] => [
+  `ExecStart=/usr/bin/app${flags}`,
+  ...more,
+]
+
+/** systemd shows a oneshot as starting for as long as it works. */
+const PROGRAMS: Lines = fc.oneof(
+  fc.constant(runs('')),
+  fc.constantFrom(
+    ...[' --stop-ms 300', ' --ignore-term', ' --exit 1 --after-ms 300', WORKS_AND_ENDS].map((flags) => runs(flags)),
+    runs(WORKS_AND_ENDS, 'Type=oneshot'),
+    runs(' --exit 0 --after-ms 1000', 'Type=oneshot', 'RemainAfterExit=yes'),
+  ),
 )
 
 /** As a unit that pulls its image first. Only behind such a one does a start wait in systemd's queue. */
@@ -77,6 +90,8 @@ interface Style {
   readonly alike: readonly string[]
   /** Each speaks only of those before it. Else most that need each other do so in a circle, and never run. */
   readonly isBuiltUp: boolean
+  /** One that is tied to another follows it to its machine, as people write it. Else systemd mostly has only one of the two. */
+  readonly tiedArePeers: boolean
 }
 
 const STYLES: fc.Arbitrary<Style> = fc.record({
@@ -86,6 +101,7 @@ const STYLES: fc.Arbitrary<Style> = fc.record({
   slowOneIn: fc.constantFrom(2, 12),
   alike: sometimes(2, fc.constantFrom(['MachineMetadata=zone=a'], ['MachineMetadata=zone=b'])),
   isBuiltUp: fc.boolean(),
+  tiedArePeers: fc.boolean(),
 })
 
 const section = (name: string, lines: readonly string[]): readonly string[] =>
@@ -94,16 +110,15 @@ const section = (name: string, lines: readonly string[]): readonly string[] =>
 function textAmong(others: readonly string[], machines: readonly string[], style: Style): fc.Arbitrary<string> {
   const roles = style.roles.map((role) => ({ weight: 2, arbitrary: role(others, machines) }))
   const forFleet = all(fc.oneof(fc.constant([]), ...roles), sometimes(style.choosyOneIn, METADATA))
-  const ties = others.length === 0 ? all() : sometimes(style.tiedOneIn, forSystemd(others))
-  return fc
-    .tuple(ties, sometimes(style.slowOneIn, PULLS), FLAGS, forFleet)
-    .map(([unit, before, flags, fleet]) =>
-      [
-        ...section('Unit', unit),
-        ...section('Service', [...before, `ExecStart=/usr/bin/app${flags}`]),
-        ...section('X-Fleet', [...new Set([...fleet, ...style.alike])]),
-      ].join('\n'),
-    )
+  const ties = sometimes(style.tiedOneIn, others.length === 0 ? fc.constant([]) : tieTo(others).map((tie) => [tie]))
+  return fc.tuple(ties, sometimes(style.slowOneIn, PULLS), PROGRAMS, forFleet).map(([[tie], before, program, own]) => {
+    const fleet = tie && style.tiedArePeers ? [`MachineOf=${tie.other}`] : own
+    return [
+      ...section('Unit', tie?.lines ?? []),
+      ...section('Service', [...before, ...program]),
+      ...section('X-Fleet', [...new Set([...fleet, ...style.alike])]),
+    ].join('\n')
+  })
 }
 
 /**

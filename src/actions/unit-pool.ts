@@ -1,7 +1,7 @@
 // Which units a schedule draws from: those of units-arbitrary.ts, which get into each other's way on purpose, or a person's own.
 
 import fc from 'fast-check'
-import { tiesOf } from '../fleet/placement/ties.ts'
+import { tiesOf } from '../fleet/manager/read/ties.ts'
 import { requirementsOf } from '../fleet/x-fleet/index.ts'
 import { nameInfo } from '../fleet/unit-file/names.ts'
 import { parseTypedUnitFile } from '../fleet/unit-file/typed.ts'
@@ -145,6 +145,10 @@ const otherwise = ({ name, text }: DrawnUnit): DrawnUnit => ({
   name,
   text: `${text.trimEnd()}\n\n[X-Version]\nNumber=2\n`,
 })
+
+/** The units that systemd may start because of this one. */
+export const startedBy = ({ name, text }: DrawnUnit): readonly string[] =>
+  tiesOf({ name, options: parseTypedUnitFile(text) }).starts
 
 /** The template that a unit is an instance of, or that it is itself; undefined: neither. */
 export const templateOf = (unit: string): string | undefined => nameInfo(unit)?.template

@@ -29,6 +29,10 @@ export const usualUnits = (
     fleet: ['MachineOf=db.service'],
   }),
   service('worker', { unit: ['Requires=db.service', 'After=db.service'], fleet: ['MachineOf=db.service'] }),
+  service('gateway', {
+    unit: ['Requires=worker.service', 'After=worker.service'],
+    fleet: ['MachineOf=worker.service'],
+  }),
   service('exporter', { unit: ['BindsTo=db.service', 'After=db.service'], fleet: ['MachineOf=db.service'] }),
   service('cart', { unit: ['Requires=db.service', 'After=db.service'] }), // it runs where the database happens to be
   service('flaky', {

@@ -11,7 +11,7 @@ import { hasHours } from '../machine/window.ts'
 import { barrageArbitrary } from './barrage-arbitrary.ts'
 import { policed } from './calendar-arbitrary.ts'
 import { withChannels } from './channels-arbitrary.ts'
-import { withFleet, withFleetTimesIfNeeded, withHabits, withoutDuty } from './fleet-arbitrary.ts'
+import { withFleet, withFleetTimesIfNeeded, withHabits, withNeededLoaded, withoutDuty } from './fleet-arbitrary.ts'
 import { withTimeForFloors } from './left-behind-arbitrary.ts'
 import { withLateChanges } from './late-changes-arbitrary.ts'
 import { atAnyEdge } from './own-calendar.ts'
@@ -123,7 +123,7 @@ function schedulesOf(options: ScheduleOptions): fc.Arbitrary<Schedule> {
     maxSteps === undefined
       ? fc.oneof({ weight: 3, arbitrary: stories }, { weight: 2, arbitrary: fc.noBias(barrages) })
       : stories
-  return units === SAMPLE_UNITS ? drawn.map(withHabits).map(withoutDuty) : drawn // a person's own units are to run as they are
+  return units === SAMPLE_UNITS ? drawn.map(withNeededLoaded).map(withHabits).map(withoutDuty) : drawn // a person's own units are to run as they are
 }
 
 /**

@@ -10,7 +10,7 @@ import { describeStep } from './words.ts'
 
 const having = scheduleArbitrary({ pace: 'mixed', fleet: 'always' })
 const ABOUT_UNITS = /"(?:fleet|engine\.leads|unit\.\w+|set-metadata)"|(?:submit|load|start|stop|unload|destroy)-unit/
-const MADE = /^(?:start|submit)-unit$/
+const MADE = /^(?:start|load|submit)-unit$/
 
 describe('drawn schedules with fleet', () => {
   test('one in three has it, where that is left open', () => {

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { HABITS } from '../actions/as-written.ts'
-import type { UnitPool, Units } from '../actions/unit-pool.ts'
+import { startedBy, type UnitPool, type Units } from '../actions/unit-pool.ts'
 import { type DrawnUnit, drawnNames } from '../actions/units-arbitrary.ts'
 import { startUnitAction, submitUnitAction } from '../actions/units.ts'
 import type { Setting } from '../machine/setting.ts'
@@ -10,6 +10,7 @@ import { fleetOf, hasFleet, type MachineSpec, type Topology } from '../machine/t
 import { QUICK, QUICK_FLEET, REALISTIC_FLEET, type Tuning } from '../machine/tuning.ts'
 import { below, scattered } from './chance.ts'
 import type { Schedule, Step } from './schedule.ts'
+import { unitsOf } from './with-units.ts'
 
 const MOST_UNITS = 4
 
@@ -69,6 +70,22 @@ export function withHabits(schedule: Schedule): Schedule {
       ? { ...step, file: habits.reduce((text, write) => write(text, step.unit), step.file) }
       : step
   return habits.length === 0 ? schedule : { ...schedule, steps: schedule.steps.map(written) }
+}
+
+/**
+ * In one schedule in four the operator starts only the units that no other one names, and loads the rest: systemd starts those, also
+ * in turn, and fleet has to let it.
+ */
+export function withNeededLoaded(schedule: Schedule): Schedule {
+  if (below(4, scattered(schedule.seed), 111) !== 0) return schedule
+  const ties = new Map(unitsOf(schedule).map((unit) => [unit.name, startedBy(unit)]))
+  const named = new Set([...ties.values()].flat())
+  // units that name each other in a circle are all started
+  const needed = new Set([...ties].flatMap(([name, starts]) => (named.has(name) ? [] : starts)))
+  for (const name of needed) for (const next of ties.get(name) ?? []) needed.add(next)
+  const asked = (step: Step): Step =>
+    step.do === 'start-unit' && needed.has(step.unit) ? { ...step, do: 'load-unit' } : step
+  return needed.size === 0 ? schedule : { ...schedule, steps: schedule.steps.map(asked) }
 }
 
 /** The schedule, which says of the units that were drawn for it that they need not run. */

@@ -12,6 +12,7 @@ import { leasesEnded } from './ended-leases-arbitrary.ts'
 import { orderedGoingDown } from './going-down-arbitrary.ts'
 import { changedWhileHeldUp, outlivesItsBoot, rebootedWhileHeldUp, takenBackAtOnce } from './held-up-arbitrary.ts'
 import {
+  askedAlone,
   askedElsewhere,
   askedTogether,
   backAsGivenUp,
@@ -91,6 +92,7 @@ const STORIES: readonly (readonly [Story, Share])[] = [
   [joined, () => true],
   [lowered, quarter(0)],
   [askedTogether, quarter(0)],
+  [askedAlone, lots(2, 10)],
   [diskInDoubt, quarter(0)],
   [slotInUse, lots(2, 6)],
   [replacedAfterFallback, lots(1)],
@@ -115,7 +117,7 @@ const STORIES: readonly (readonly [Story, Share])[] = [
   [backAsGivenUp, oneIn(8, 64, 1)],
   [outOfTheBlue, oneIn(8, 64, 2)],
   [takenBackAtOnce, oneIn(8, 64, 3)],
-  [garbledInUse, oneIn(32, 109)],
+  [garbledInUse, oneIn(24, 109)],
   [turnedAway, oneIn(8, 64, 5)],
   [stoppedAtRest, oneIn(2, 102)],
   [outlivesItsBoot, oneIn(16, 66)],

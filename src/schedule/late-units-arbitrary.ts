@@ -129,13 +129,24 @@ export function garbledInUse({ tuning: { callTimeoutMs }, steps }: Schedule, cha
 const MOST_TOGETHER = 3
 
 /** An operator unloads units and brings them back, all by one command each time, as in `fleetctl start a b c`. */
-export function askedTogether(
-  { topology, tuning: { callTimeoutMs }, steps }: Schedule,
+export function askedTogether(schedule: Schedule, chance: number): readonly Step[] {
+  const units = [...new Set(startedBy(schedule.steps))].slice(0, MOST_TOGETHER)
+  return units.length < 2 ? [] : broughtBack(units, schedule, chance)
+}
+
+/** The same with one, while the others stay where they are: where it goes then is no matter of which request came first. */
+export function askedAlone(schedule: Schedule, chance: number): readonly Step[] {
+  const unit = oneOf([...new Set(startedBy(schedule.steps))].slice(1), chance, 112)
+  return unit === undefined ? [] : broughtBack([unit], schedule, chance)
+}
+
+function broughtBack(
+  units: readonly string[],
+  { topology, tuning: { callTimeoutMs } }: Schedule,
   chance: number,
 ): readonly Step[] {
   const machine = oneOf(firstFleetOf(topology), chance, 29)
-  const units = [...new Set(startedBy(steps))].slice(0, MOST_TOGETHER)
-  if (machine === undefined || units.length < 2) return []
+  if (machine === undefined) return []
   const from = 4 * callTimeoutMs + below(8 * callTimeoutMs, chance, 30)
   const verbs = ['unload-unit', below(2, chance, 31) === 0 ? 'load-unit' : 'start-unit'] as const
   return verbs.flatMap((verb, round) =>

@@ -8,14 +8,19 @@ const AT_ONCE = 200
 const LATE = 2500
 
 /** m1 boots when everything has been mended, and is in the registry after so long. */
-function returns(afterMs: number, meanwhile: (story: FleetStory) => unknown = () => {}): string {
+function returns(afterMs: number, meanwhile: (story: FleetStory) => unknown = () => {}, isInStorm = false): string {
   const story = new FleetStory().lead('m0')
   for (const machine of ['m0', 'm2']) story.say('store', { kind: 'store.member', machine, health: 'up' })
   story.say('store', { kind: 'store.leader', leader: 'm0', term: 1 })
-  story.off('m1', 'power-cut').expire('m1').phase('heal').phase('settle').back('m1')
+  const settles = (): FleetStory => story.phase('heal').phase('settle')
+  story.off('m1', 'power-cut').expire('m1')
+  if (!isInStorm) settles()
+  story.back('m1')
   story.tell('m1', { kind: 'fleet.started', machine: 'm1' })
   meanwhile(story)
-  const verdict = about(story.wait(afterMs).join('m1').wait(10_000).phase('judge').judged(), 'joins-at-once')
+  story.wait(afterMs).join('m1').wait(10_000)
+  if (isInStorm) settles()
+  const verdict = about(story.phase('judge').judged(), 'joins-at-once')
   return verdict.kind === 'violated' ? verdict.violation.says : verdict.kind
 }
 
@@ -26,6 +31,18 @@ describe('joins-at-once', () => {
     expect(returns(LATE)).toMatch(
       /^The fleet of m1 began at 00:00\.0, and was 00:02\.5 later in the registry, though nothing/,
     ))
+
+  test('also in the storm, unless a fault or a reboot comes meanwhile', () => {
+    expect(returns(LATE, undefined, true)).toMatch(/^The fleet of m1 began/)
+    const step = { step: 1, does: 'cut m1' }
+    const cut = (story: FleetStory): void => {
+      story.say('conductor', { kind: 'step.applied', ...step })
+      story.say('conductor', { kind: 'step.witnessed', ...step, what: 'begin', verdict: 'seen', evidence: '' })
+    }
+    const reboots = (story: FleetStory) =>
+      story.tell('m1', { kind: 'reboot.started', machine: 'm1', group: '', strategy: 'reboot', revision: null })
+    expect([cut, reboots].map((meanwhile) => returns(LATE, meanwhile, true))).toEqual(['holds', 'holds'])
+  })
 
   test.each<[string, (story: FleetStory) => unknown]>([
     ['the store changed its leader', (story) => story.say('store', { kind: 'store.leader', leader: 'm2', term: 2 })],

@@ -1,7 +1,9 @@
 import { hasFleet } from '../../machine/topology.ts'
 import type { EventOf } from '../../history/event.ts'
 import { held, type Invariant, violated } from '../invariant.ts'
-import { eventsOf } from '../history/kinds.ts'
+import { eventsAmong, eventsOf } from '../history/kinds.ts'
+import { leavesFrom } from '../history/leaving.ts'
+import { revokedBetween } from '../history/revocations.ts'
 import { toldBy } from '../history/told-by.ts'
 import { clock } from '../history/clock.ts'
 import { settlingOf, UNSETTLED } from '../history/settling.ts'
@@ -12,7 +14,7 @@ type Start = EventOf<'fleet.started'>
 /**
  * A machine that lost its power and was back in seconds once had to wait until its old presence expired, and all its units
  * were moved meanwhile, though nothing was wrong with it any more (coreos/fleet #1561, #1622). Judged of boots whose fleet begins
- * when every fault has been mended, and while every other member of the store is up.
+ * when every fault has been mended, or after a power cut between two faults, and while every other member of the store is up.
  */
 export const joinsAtOnce: Invariant = {
   id: 'joins-at-once',
@@ -33,7 +35,8 @@ export const joinsAtOnce: Invariant = {
     let judged = 0
     for (const start of boots.values()) {
       const until = start.at + withinMs
-      if (start.at < settling.settle.at || until > settling.judged.at) continue
+      if (until > settling.judged.at || (start.at < settling.settle.at && !isBetweenFaults(view, start, until)))
+        continue
       const joined = eventsOf(view, 'fleet.joined').find(({ source }) => source === start.source)
       const isLate = joined === undefined || joined.at > until
       if (isLate && isDisturbed(view, start, until)) continue
@@ -48,6 +51,26 @@ export const joinsAtOnce: Invariant = {
     }
     return held(judged)
   },
+}
+
+/** It follows a power cut, and nothing else is done to the cluster or asked of the machine until it has had its time. */
+function isBetweenFaults(view: View, start: Start, until: number): boolean {
+  const machine = toldBy(start)
+  const off = eventsOf(view, 'machine.off').findLast((event) => event.machine === machine && event.at <= start.at)
+  if (off?.why !== 'power-cut') return false
+  const { callTimeoutMs } = view.tuning
+  const leaves = eventsAmong(view, 'reboot.started', 'machine.off').find(
+    (event) => event.machine === machine && event.at >= start.at,
+  )
+  if (leaves && (leaves.kind === 'machine.off' ? leavesFrom(view, leaves) : leaves.at) <= until) return false
+  const faults = new Set(eventsOf(view, 'step.witnessed').map(({ step }) => step))
+  const mended = new Map(eventsOf(view, 'step.mended').map(({ step, at }) => [step, at]))
+  return (
+    eventsOf(view, 'step.applied').every(({ step, at }) => {
+      const over = (mended.get(step) ?? at + callTimeoutMs) + (view.expected.lingersMs.get(step) ?? 0)
+      return !faults.has(step) || at > until + callTimeoutMs || over <= start.at
+    }) && revokedBetween(view, start.at, until).length === 0
+  )
 }
 
 /** The store was not all there, the machine went off again, or another has its name. */

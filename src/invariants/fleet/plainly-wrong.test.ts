@@ -68,6 +68,11 @@ describe('a unit that is shown as failed', () => {
   test('has not had its turn where nothing of it ever began', () =>
     expect(wrong(failed(loaded()))).toBe(`${DB} is shown as failed on m1, where it was never let run`))
 
+  test('nor has one that is only loaded, where one that is to run needs it', () => {
+    const story = loaded('loaded').create(WEB, `${PLAIN}[Unit]\nRequires=${DB}\n`).place(WEB, 'm1').load(WEB, 'm1')
+    expect(wrong(failed(story))).toBe(`${DB} is shown as failed on m1, where it was never let run`)
+  })
+
   const told = (story: FleetStory) => {
     story.say('m1.1', { kind: 'unit.failed', machine: 'm1', unit: DB, result: 'start-limit-hit', says: '' })
     return story

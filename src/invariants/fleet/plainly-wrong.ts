@@ -2,7 +2,7 @@
 // reference's own placement is asked for all that is less plain; but a mistake in there could have it say that no unit is to run.
 
 import type { Job, Snapshot } from '../../fleet/snapshot.ts'
-import type { MachineId } from '../../history/event.ts'
+import type { EventOf, MachineId } from '../../history/event.ts'
 import { failedOn, placeByFleetId, placeOf, statesOn, timelinesOf } from './by-subject.ts'
 import { fleetAtEnd } from './fleet-at-end.ts'
 import { cameToRest, type Settling } from '../history/settling.ts'
@@ -10,6 +10,7 @@ import type { View } from '../history/view.ts'
 import { hasPlaceFor, isPlain, isToHavePlace } from './places.ts'
 import { hasItsMetadata, isReplacedBy } from '../rules/units.ts'
 import { registryDuring, sharesId } from './registry-history.ts'
+import { wantedOn } from './wanted-on.ts'
 
 /** As half a sentence; undefined: nothing, or the cluster has not come to rest. */
 export function plainlyWrong(view: View, { settle, judged }: Settling): string | undefined {
@@ -46,11 +47,12 @@ function stranded(view: View, registry: Snapshot): string | undefined {
 function heldBack(view: View, registry: Snapshot): string | undefined {
   for (const job of registry.jobs.values()) {
     const { name: unit, targetState } = job
-    if (targetState !== 'launched' || !unit.endsWith('.service')) continue
+    if (targetState === 'inactive' || targetState === undefined || !unit.endsWith('.service')) continue
     for (const machine of placesOf(job, registry)) {
       const place = placeOf({ unit, machine })
       const [before, last] = [...statesOn(view, place).between(0, Infinity)].slice(-2)
       if (before?.active !== 'inactive' || last?.active !== 'failed' || sharesId(view, machine)) continue
+      if (targetState === 'loaded' && !wasOnCall(view, last)) continue
       const since = before.at - view.tuning.callTimeoutMs
       if ([upsOn, failedOn].some((told) => told(view, place).hasBetween(since, Infinity))) continue
       if (!fleetAtEnd(view).shows(machine, unit)) continue
@@ -59,6 +61,12 @@ function heldBack(view: View, registry: Snapshot): string | undefined {
   }
   return undefined
 }
+
+/** One that is to run there needed it, from before it failed until the end. */
+const wasOnCall = (view: View, failed: EventOf<'unit.state'>): boolean =>
+  registryDuring(view, failed.at, view.endedAt).every(
+    (then) => wantedOn(then, { ...failed, hash: failed.hash ?? '' }) === 'on call',
+  )
 
 const upsOn = timelinesOf('unit.up', placeByFleetId)
 

@@ -25,7 +25,8 @@ import { isOfficeHours } from '../../updates/rollout/office-hours.ts'
 import { isAtOffice, longestOpen, mayRebootWithin } from './hours.ts'
 import { JudgedRegistry } from './registry.ts'
 import { requirementsIn } from './requirements.ts'
-import { hasAllItNeeds, onCall, tiesOf } from './ties.ts'
+import { tiesOf } from '../../fleet/manager/read/ties.ts'
+import { hasAllItNeeds, onCall } from './ties.ts'
 import { areInConflict, hasItsMetadata, isItsMachine } from './units.ts'
 
 const OPTIONS = { seed: 1, numRuns: 2_000 }

@@ -1,0 +1,59 @@
+// What systemd does to units for each other's sake, by their files. Judges and the drawing of schedules go by this. What fleet makes of
+// the same files (placement/ties.ts) is on trial: a mistake there must not decide what is tried, or what is right.
+
+import type { Unit, UnitName } from '../../unit.ts'
+import { triggered } from './other-types.ts'
+import { readRelations, type Relation, type Relations } from './relations.ts'
+import { Settings } from './settings.ts'
+import { specifiersOf } from './specifiers.ts'
+
+/**
+ * `starts`: they may be started because of it. `needs`: it is not started without them. `follows`: it is stopped with them.
+ * `rivals`: they are stopped when it starts.
+ */
+export type Tie = 'starts' | 'needs' | 'follows' | 'rivals'
+
+/** Source: systemd.unit(5). */
+const MEANS: Readonly<Record<Relation, readonly Tie[]>> = {
+  requires: ['starts', 'needs', 'follows'],
+  bindsTo: ['starts', 'needs', 'follows'],
+  requisite: ['needs', 'follows'],
+  partOf: ['follows'],
+  wants: ['starts'],
+  onFailure: ['starts'],
+  onSuccess: ['starts'],
+  conflicts: ['rivals'],
+  before: [],
+  after: [],
+}
+
+type Written = Pick<Unit, 'name' | 'options'>
+
+const known = new WeakMap<Written, Readonly<Record<Tie, readonly UnitName[]>>>()
+
+export function tiesOf(unit: Written): Readonly<Record<Tie, readonly UnitName[]>> {
+  const before = known.get(unit)
+  if (before !== undefined) return before
+  const [settings, expand] = [new Settings(unit.options), specifiersOf(unit.name, {})]
+  const relations: Relations = readRelations(unit.name, settings, expand) ?? {}
+  const ties: Record<Tie, UnitName[]> = { starts: [], needs: [], follows: [], rivals: [] }
+  for (const [relation, names] of Object.entries(relations)) {
+    for (const tie of MEANS[relation as Relation]) ties[tie].push(...names) // its keys are relations
+  }
+  const service = triggeredBy(unit)
+  if (service !== undefined) ties.starts.push(service)
+  known.set(unit, ties)
+  return ties
+}
+
+/** The unit that a timer, a path or a socket is there to start; undefined: it is none of these. */
+export function triggeredBy({ name, options }: Written): UnitName | undefined {
+  const [section, option] = namesItsService(name)
+  return section && triggered(name, new Settings(options).last(section, [option], specifiersOf(name, {})))
+}
+
+/** Where a unit that is there to start another one may say which. */
+function namesItsService(name: UnitName): readonly [string | undefined, string] {
+  if (name.endsWith('.socket')) return ['Socket', 'Service']
+  return [name.endsWith('.timer') ? 'Timer' : name.endsWith('.path') ? 'Path' : undefined, 'Unit']
+}
