@@ -117,7 +117,8 @@ const BEGINS_WITH: Readonly<Record<string, Is>> = {
   'reboots-happen': kind('reboot.asked'),
   'machines-come-up': kind('boot.good'),
   'steady-state': unitAsked,
-  'joins-at-once': (event) => event.kind === 'phase' && event.phase === 'settle',
+  'joins-at-once': (event) =>
+    (event.kind === 'phase' && event.phase === 'settle') || (event.kind === 'machine.off' && event.why === 'power-cut'),
   'updates-arrive': written((key) => key === CATALOGUE_KEY),
   'fleet-settles': unitAsked,
   'placed-where-possible': unitAsked,

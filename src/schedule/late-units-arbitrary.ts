@@ -7,6 +7,7 @@ import { below, inTurn, oneOf } from './chance.ts'
 import { FEW_MACHINES } from './few-machines.ts'
 import type { Schedule, Step } from './schedule.ts'
 import { AT_ONCE_MS } from './unit-groups-arbitrary.ts'
+import { RESTART_MS } from './ways.ts'
 import { busyMs } from './workload-arbitrary.ts'
 
 const startedBy = (steps: readonly Step[]): readonly string[] =>
@@ -114,6 +115,21 @@ export function outOfTheBlue(schedule: Schedule, chance: number): readonly Step[
   ]
   const fault = oneOf(faults, chance, 80)
   return fault ? [fault] : []
+}
+
+/** fleet is started anew on one machine after the other, as when it is upgraded: whichever has a unit at work has to take it over. */
+export function fleetRestarted({ topology, tuning: { callTimeoutMs } }: Schedule, chance: number): readonly Step[] {
+  const from = callTimeoutMs + below(4 * callTimeoutMs, chance, 113)
+  const apartMs = below(Math.ceil(callTimeoutMs / 2), chance, 114)
+  return firstFleetOf(topology)
+    .slice(0, FEW_MACHINES)
+    .map((machine, index) => ({
+      when: { at: from + index * apartMs },
+      do: 'crash-daemon',
+      machine,
+      daemon: 'fleet',
+      forMs: RESTART_MS,
+    }))
 }
 
 /** A broken client garbles the record of a unit that has had time to start. Drawn by itself it mostly names one that is not there. */

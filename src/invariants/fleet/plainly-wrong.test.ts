@@ -4,7 +4,8 @@ import { describe, expect, test } from '@jest/globals'
 import { settlingOf } from '../history/settling.ts'
 import { viewOf } from '../history/view.ts'
 import { FleetStory, GLOBAL, PLAIN, service } from './fleet-story-fixture.ts'
-import { plainlyWrong } from './plainly-wrong.ts'
+import { heldBack, plainlyWrong } from './plainly-wrong.ts'
+import { registryAsOf } from './registry-history.ts'
 
 const DB = 'db.service'
 
@@ -71,6 +72,13 @@ describe('a unit that is shown as failed', () => {
   test('nor has one that is only loaded, where one that is to run needs it', () => {
     const story = loaded('loaded').create(WEB, `${PLAIN}[Unit]\nRequires=${DB}\n`).place(WEB, 'm1').load(WEB, 'm1')
     expect(wrong(failed(story))).toBe(`${DB} is shown as failed on m1, where it was never let run`)
+  })
+
+  test('had not had it at a moment before it was started after all', () => {
+    const story = failed(loaded()).wait(60_000).up(DB, 'm1').shows(DB, 'm1', 'active', 'running').wait(10_000)
+    const view = viewOf(story.setting, story.events)
+    const at = (ms: number) => heldBack(view, registryAsOf(view, ms)!, ms)
+    expect([at(30_000), at(70_000)]).toEqual([expect.stringContaining('never let run'), undefined])
   })
 
   const told = (story: FleetStory) => {

@@ -3,8 +3,9 @@
 
 import type { Job, Snapshot } from '../../fleet/snapshot.ts'
 import type { EventOf, MachineId } from '../../history/event.ts'
-import { failedOn, placeByFleetId, placeOf, statesOn, timelinesOf } from './by-subject.ts'
+import { failedOn, offOf, placeByFleetId, placeOf, statesOn, timelinesOf } from './by-subject.ts'
 import { fleetAtEnd } from './fleet-at-end.ts'
+import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
 import { cameToRest, type Settling } from '../history/settling.ts'
 import type { View } from '../history/view.ts'
 import { hasPlaceFor, isPlain, isToHavePlace } from './places.ts'
@@ -18,7 +19,7 @@ export function plainlyWrong(view: View, { settle, judged }: Settling): string |
   if (registry?.leader === undefined || registry.unreadable.length > 0) return undefined
   return (
     stranded(view, registry) ??
-    heldBack(view, registry) ??
+    heldBack(view, registry, judged.at) ??
     (isPlain(registry) ? missing(view, registry) : replaced(registry))
   )
 }
@@ -43,28 +44,29 @@ function stranded(view: View, registry: Snapshot): string | undefined {
 /**
  * A service that has failed may stay so. But one that its own machine kept from starting is shown as failed too, and has not had its
  * turn: it was never seen to begin, no process of it came up, and nothing tells of a failure.
+ * @param at when the fleet had come to rest with this registry
  */
-function heldBack(view: View, registry: Snapshot): string | undefined {
+export function heldBack(view: View, registry: Snapshot, at: number): string | undefined {
   for (const job of registry.jobs.values()) {
     const { name: unit, targetState } = job
     if (targetState === 'inactive' || targetState === undefined || !unit.endsWith('.service')) continue
     for (const machine of placesOf(job, registry)) {
       const place = placeOf({ unit, machine })
-      const [before, last] = [...statesOn(view, place).between(0, Infinity)].slice(-2)
+      const [before, last] = [...statesOn(view, place).between(0, at)].slice(-2)
       if (before?.active !== 'inactive' || last?.active !== 'failed' || sharesId(view, machine)) continue
-      if (targetState === 'loaded' && !wasOnCall(view, last)) continue
+      if (targetState === 'loaded' && !wasOnCall(view, last, at)) continue
       const since = before.at - view.tuning.callTimeoutMs
-      if ([upsOn, failedOn].some((told) => told(view, place).hasBetween(since, Infinity))) continue
-      if (!fleetAtEnd(view).shows(machine, unit)) continue
+      if ([upsOn, failedOn].some((told) => told(view, place).hasBetween(since, at + CLOCK_SLACK_MS))) continue
+      if (offOf(view, machine).hasBetween(last.at, at)) continue
       return `${unit} is shown as failed on ${machine}, where it was never let run`
     }
   }
   return undefined
 }
 
-/** One that is to run there needed it, from before it failed until the end. */
-const wasOnCall = (view: View, failed: EventOf<'unit.state'>): boolean =>
-  registryDuring(view, failed.at, view.endedAt).every(
+/** One that is to run there needed it, from before it failed until then. */
+const wasOnCall = (view: View, failed: EventOf<'unit.state'>, at: number): boolean =>
+  registryDuring(view, failed.at, at).every(
     (then) => wantedOn(then, { ...failed, hash: failed.hash ?? '' }) === 'on call',
   )
 
