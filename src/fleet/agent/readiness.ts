@@ -33,7 +33,9 @@ export function readinessOf({ cache, config, session, manager }: FleetParts): Re
   const all = withUnknown(wanted, snapshot, config.machine).units
   // its start may wait for the claim or the file of a unit that is left as it is
   const isHeldUp = (unit: Unit): boolean =>
-    unknown.length > 0 && [...startedBy(unit, (name) => all.get(name)?.unit)].some((name) => unknown.includes(name))
+    unknown.length > 0 &&
+    here.get(unit.name)?.started !== true &&
+    [...startedBy(unit, (name) => all.get(name)?.unit)].some((name) => unknown.includes(name))
   const usable = (name: string): Unit | undefined => {
     const [unit, managed] = [units.get(name)?.unit, here.get(name)]
     return managed && managed.hash === unit?.hash && isRefused(managed.state) ? undefined : unit

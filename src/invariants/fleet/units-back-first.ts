@@ -86,7 +86,10 @@ function notStartedIn(view: View, { good, began, tried, begun }: Boot): Missing 
     const during = registryDuring(view, began, good.at)
     if (
       during.every(
-        ({ jobs: then }) => toRunOn(id, then.get(name))?.hash === unit.hash && hasAllOn(view, id, unit, then),
+        ({ jobs: then }) =>
+          toRunOn(id, then.get(name))?.hash === unit.hash &&
+          hasAllOn(view, id, unit, then) &&
+          !startsUnreadable(unit, then),
       )
     )
       return { says: `${name}, which is to run there, had not been started`, events: [] }
@@ -203,7 +206,7 @@ const unusableFiles = memoised(
     ),
 )
 
-/** Also in turn. Its start may wait for a unit that is left as it is, so no other machine can wait for it. */
+/** Also in turn. Its start may wait for a unit that is left as it is, so no boot can wait for it. */
 function startsUnreadable(unit: Unit, jobs: Snapshot['jobs']): boolean {
   const started = new Set(tiesOf(unit).starts)
   for (const name of started) {
