@@ -146,8 +146,8 @@ const otherwise = ({ name, text }: DrawnUnit): DrawnUnit => ({
   text: `${text.trimEnd()}\n\n[X-Version]\nNumber=2\n`,
 })
 
-/** The units that systemd may start because of this one. */
-export const startedBy = ({ name, text }: DrawnUnit): readonly string[] =>
+/** The units that systemd may start because this one names them. */
+export const startsOf = ({ name, text }: DrawnUnit): readonly string[] =>
   tiesOf({ name, options: parseTypedUnitFile(text) }).starts
 
 /** The template that a unit is an instance of, or that it is itself; undefined: neither. */

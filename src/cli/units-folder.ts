@@ -5,7 +5,7 @@ import { readdirSync, statSync } from 'node:fs'
 import { basename, dirname, join, relative } from 'node:path'
 import type { DrawnUnit } from '../actions/units-arbitrary.ts'
 import { findingsOf } from '../fleet/ctl/check.ts'
-import { Settings } from '../fleet/manager/read/settings.ts'
+import { acceptsItself } from '../fleet/manager/read/ties.ts'
 import { isRecognised } from '../fleet/unit-file/names.ts'
 import { UnitFileInvalid } from '../fleet/unit-file/parse.ts'
 import { parseTypedUnitFile } from '../fleet/unit-file/typed.ts'
@@ -38,7 +38,7 @@ export function readUnits(path: string): readonly DrawnUnit[] {
       for (const doubt of read.doubts) warn(`${paint.yellow('mind')} ${printableLine(`${file}: ${doubt}`)}`)
     } else if (same.text !== read.text) leaveOut(file, `${same.file} has the same name, and another text`)
   }
-  for (const socket of [...units.values()].filter(acceptsItself)) {
+  for (const socket of [...units.values()].filter(isAcceptingSocket)) {
     const template = units.get(socket.name.replace(/@?\.socket$/, '@.service'))
     if (template === undefined) continue
     units.delete(template.name)
@@ -60,8 +60,8 @@ export function readUnits(path: string): readonly DrawnUnit[] {
   return [...units.values()].map(({ name, text }) => ({ name, text }))
 }
 
-const acceptsItself = ({ name, text }: DrawnUnit): boolean =>
-  name.endsWith('.socket') && new Settings(parseTypedUnitFile(text)).flag('Socket', 'Accept') === true
+const isAcceptingSocket = ({ name, text }: DrawnUnit): boolean =>
+  name.endsWith('.socket') && acceptsItself({ options: parseTypedUnitFile(text) })
 
 const isDropIn = (file: string): boolean =>
   file.endsWith('.conf') && dirname(file).endsWith('.d') && isRecognised(dirname(file).slice(0, -'.d'.length))

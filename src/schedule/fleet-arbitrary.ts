@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { HABITS } from '../actions/as-written.ts'
-import { startedBy, type UnitPool, type Units } from '../actions/unit-pool.ts'
+import { startsOf, type UnitPool, type Units } from '../actions/unit-pool.ts'
 import { type DrawnUnit, drawnNames } from '../actions/units-arbitrary.ts'
 import { startUnitAction, submitUnitAction } from '../actions/units.ts'
 import type { Setting } from '../machine/setting.ts'
@@ -78,7 +78,7 @@ export function withHabits(schedule: Schedule): Schedule {
  */
 export function withNeededLoaded(schedule: Schedule): Schedule {
   if (below(4, scattered(schedule.seed), 111) !== 0) return schedule
-  const ties = new Map(unitsOf(schedule).map((unit) => [unit.name, startedBy(unit)]))
+  const ties = new Map(unitsOf(schedule).map((unit) => [unit.name, startsOf(unit)]))
   const named = new Set([...ties.values()].flat())
   // units that name each other in a circle are all started
   const needed = new Set([...ties].flatMap(([name, starts]) => (named.has(name) ? [] : starts)))

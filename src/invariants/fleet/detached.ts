@@ -19,8 +19,9 @@ export function lostContainer(view: View, active: EventOf<'unit.state'>): string
   if (endsOn(view, place).lastUntil(Infinity) === undefined) return undefined
   const since = lastStartAfter(view, active)
   const failures = [...endsOn(view, place).between(since + 1, Infinity)].filter(({ code }) => code !== 0)
+  const startsOf = Map.groupBy(startsOn(view, place).between(since, Infinity), ({ container }) => container)
   const lost = failures.findLast(({ container, at }) => {
-    const starts = [...startsOn(view, place).between(since, Infinity)].filter((each) => each.container === container)
+    const starts = startsOf.get(container) ?? []
     const [began, last] = [starts.findLast((start) => start.at <= at), starts.at(-1)]
     if (began === undefined || last === undefined) return false
     const lasted = at - began.at

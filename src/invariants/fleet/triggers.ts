@@ -1,11 +1,10 @@
 // A timer, a path or a socket is there to start a service: that it is active itself says little.
 
 import { isOnEveryMachine } from '../../fleet/manager/read/machine-units.ts'
-import { Settings } from '../../fleet/manager/read/settings.ts'
 import type { Unit } from '../../fleet/unit.ts'
 import { eventsOf } from '../history/kinds.ts'
 import type { View } from '../history/view.ts'
-import { triggeredBy } from '../../fleet/manager/read/ties.ts'
+import { acceptsItself, triggeredBy } from '../../fleet/manager/read/ties.ts'
 import { lastStates, lastStatesOf, placeOf } from './by-subject.ts'
 import { ranFrom } from './has-run.ts'
 import { registryOf } from './registry-history.ts'
@@ -38,6 +37,3 @@ export function failingTrigger(view: View, unit: Unit): string | undefined {
     ? `starts ${job.name}, which ${whyNotRun(view, job.name)}`
     : undefined
 }
-
-/** Such a socket listens without a service, and makes an instance for each connection. */
-const acceptsItself = ({ options }: Unit): boolean => new Settings(options).flag('Socket', 'Accept') === true

@@ -52,6 +52,10 @@ export function triggeredBy({ name, options }: Written): UnitName | undefined {
   return section && triggered(name, new Settings(options).last(section, [option], specifiersOf(name, {})))
 }
 
+/** Such a socket listens without a service, and makes an instance of a template for each connection. */
+export const acceptsItself = ({ options }: Pick<Unit, 'options'>): boolean =>
+  new Settings(options).flag('Socket', 'Accept') === true
+
 /** Where a unit that is there to start another one may say which. */
 function namesItsService(name: UnitName): readonly [string | undefined, string] {
   if (name.endsWith('.socket')) return ['Socket', 'Service']
