@@ -83,6 +83,12 @@ export const QUICK_FLEET: FleetTuning = {
   drainMs: 1_000,
 }
 
+/** An undisturbed fleet that has done nothing for so long has nothing left to do. A unit may have to stop before another one starts. */
+export function fleetAtRestMs({ callTimeoutMs, fleet }: Tuning): number {
+  const { engineIntervalMs = 0, agentIntervalMs = 0, stopTimeoutMs = 0 } = fleet ?? {}
+  return 4 * callTimeoutMs + engineIntervalMs + agentIntervalMs + stopTimeoutMs
+}
+
 /** The times of updates. */
 export interface UpdateTuning {
   /** See updates/engine/check-schedule.ts. */

@@ -5,6 +5,7 @@ import type { Job, Snapshot } from '../../fleet/snapshot.ts'
 import type { EventOf, MachineId } from '../../history/event.ts'
 import { failedOn, offOf, placeByFleetId, placeOf, statesOn, timelinesOf } from './by-subject.ts'
 import { fleetAtEnd } from './fleet-at-end.ts'
+import type { FleetState } from './fleet-state.ts'
 import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
 import { cameToRest, type Settling } from '../history/settling.ts'
 import type { View } from '../history/view.ts'
@@ -16,17 +17,22 @@ import { wantedOn } from './wanted-on.ts'
 /** As half a sentence; undefined: nothing, or the cluster has not come to rest. */
 export function plainlyWrong(view: View, { settle, judged }: Settling): string | undefined {
   const registry = cameToRest(view, settle) ? registryDuring(view, judged.at, judged.at).at(-1) : undefined
-  if (registry?.leader === undefined || registry.unreadable.length > 0) return undefined
-  return (
-    stranded(view, registry) ??
-    heldBack(view, registry, judged.at) ??
-    (isPlain(registry) ? missing(view, registry) : replaced(registry))
-  )
+  if (registry === undefined || !canBeTold(registry)) return undefined
+  return misplaced(view, registry, fleetAtEnd(view)) ?? heldBack(view, registry, judged.at)
+}
+
+const canBeTold = ({ leader, unreadable }: Snapshot): boolean => leader !== undefined && unreadable.length === 0
+
+type Shown = Pick<FleetState, 'shows'>
+
+/** Of a fleet that is at rest with this registry. */
+export function misplaced(view: View, registry: Snapshot, shown: Shown): string | undefined {
+  if (!canBeTold(registry)) return undefined
+  return stranded(view, registry, shown) ?? (isPlain(registry) ? missing(view, registry, shown) : replaced(registry))
 }
 
 /** What a unit requires has to hold for as long as it stays, and not only when it comes. */
-function stranded(view: View, registry: Snapshot): string | undefined {
-  const shown = fleetAtEnd(view)
+function stranded(view: View, registry: Snapshot, shown: Shown): string | undefined {
   for (const job of registry.jobs.values()) {
     if (!isToHavePlace(job)) continue
     const { name, unit } = job
@@ -75,8 +81,7 @@ const upsOn = timelinesOf('unit.up', placeByFleetId)
 const placesOf = ({ unit, target }: Job, { machines }: Snapshot): readonly MachineId[] =>
   unit?.requirements.global ? [...machines.keys()] : target === undefined ? [] : [target]
 
-function missing(view: View, registry: Snapshot): string | undefined {
-  const shown = fleetAtEnd(view)
+function missing(view: View, registry: Snapshot, shown: Shown): string | undefined {
   for (const job of registry.jobs.values()) {
     if (!isToHavePlace(job)) continue
     const { name, unit } = job

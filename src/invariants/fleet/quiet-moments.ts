@@ -5,12 +5,15 @@ import { PREFIX } from '../../fleet/registry/keys.ts'
 import type { Snapshot } from '../../fleet/snapshot.ts'
 import type { Event, MachineId } from '../../history/event.ts'
 import { hasFleet } from '../../machine/topology.ts'
+import { fleetAtRestMs } from '../../machine/tuning.ts'
 import { isCalm } from '../history/calm.ts'
 import { memoised } from '../history/memo.ts'
 import type { View } from '../history/view.ts'
 import { JudgedRegistry } from '../rules/registry.ts'
 import { FleetState } from './fleet-state.ts'
+import { misplaced } from './plainly-wrong.ts'
 import { registryAsOf } from './registry-history.ts'
+import type { Mismatch } from './unit-records.ts'
 
 export interface QuietMoment {
   /** The first event after the fleet has had its time. */
@@ -18,16 +21,23 @@ export interface QuietMoment {
   /** When the last thing had happened in the fleet. */
   readonly since: number
   readonly registry: Snapshot
-  /** What is still to happen, by the reference's own placement, as half a sentence; undefined: nothing. */
+  /** What is still to happen, as half a sentence; undefined: nothing. */
   readonly pending: string | undefined
+  /** Something that the registry says of a unit, and that is not so. */
+  readonly mismatch: Mismatch | undefined
 }
 
 /** Looking at a whole fleet costs something, and a long history has many quiet moments. */
-const MOST_LOOKS = 8
+const MOST_LOOKS = 12
 
 export const quietMomentsOf = memoised((view): readonly QuietMoment[] => {
   if (!hasFleet(view.topology)) return []
-  const waitMs = patienceMs(view)
+  const waitMs = fleetAtRestMs(view.tuning)
+  const wasCalm = (since: number, until: number): boolean =>
+    until - since >= waitMs && isCalm(view, until - waitMs, until)
+  // the next event is often a fault, which counts from a moment before it is told
+  const hadItsTime = (since: number, until: number): boolean =>
+    wasCalm(since, until) || wasCalm(since, until - view.tuning.callTimeoutMs - 1)
   const registry = new RegistryAt(view)
   const state = new FleetState(view.topology, registry)
   const off = new Set<MachineId>(view.topology.machines.flatMap(({ id, spare }) => (spare === true ? [id] : [])))
@@ -35,11 +45,13 @@ export const quietMomentsOf = memoised((view): readonly QuietMoment[] => {
   let [since, isSeen] = [0, false]
   for (const event of view.events) {
     if (event.kind === 'phase' && event.phase === 'settle') break
-    if (!isSeen && event.at - since >= waitMs && !state.hasStartUnderWay && isCalm(view, event.at - waitMs, event.at)) {
+    if (!isSeen && hadItsTime(since, event.at) && !state.hasStartUnderWay) {
       isSeen = true
       registry.at = since
-      const pending = state.firstPending((machine) => off.has(machine))
-      if (moments.push({ event, since, registry: registry.snapshot, pending }) === MOST_LOOKS) break
+      const { snapshot } = registry
+      const pending = state.firstPending((machine) => off.has(machine)) ?? misplaced(view, snapshot, state)
+      const [mismatch] = state.mismatches()
+      if (moments.push({ event, since, registry: snapshot, pending, mismatch }) === MOST_LOOKS) break
     }
     if (event.kind === 'machine.on') off.delete(event.machine)
     registry.at = event.at
@@ -47,12 +59,6 @@ export const quietMomentsOf = memoised((view): readonly QuietMoment[] => {
   }
   return moments
 })
-
-/** A unit may have to stop before another one starts. */
-function patienceMs({ tuning: { callTimeoutMs, fleet } }: View): number {
-  const { engineIntervalMs = 0, agentIntervalMs = 0, stopTimeoutMs = 0 } = fleet ?? {}
-  return 4 * callTimeoutMs + engineIntervalMs + agentIntervalMs + stopTimeoutMs
-}
 
 /** The registry as it was at an instant, which is looked up only where somebody asks. */
 class RegistryAt {

@@ -1,16 +1,17 @@
 import { eventSince, fleetAtEnd, judgeAtEnd } from './fleet-at-end.ts'
 import { FleetState } from './fleet-state.ts'
-import { held, type Invariant, undecided, violated } from '../invariant.ts'
+import { type Counted, held, type Invariant, undecided, violated } from '../invariant.ts'
 import { eventsOf } from '../history/kinds.ts'
 import { clock } from '../history/clock.ts'
 import { toleratedMs } from '../history/settling.ts'
+import { quietMomentsOf } from './quiet-moments.ts'
 import type { Mismatch } from './unit-records.ts'
 import type { View } from '../history/view.ts'
 
 /**
- * fleet does not schedule by the states of units, but people read them, and they decide whether a boot is good. Judged at the
- * end of settling. A state may arrive late by one call, and outlives a machine that is gone until the lease expires: so it
- * counts only if it has been wrong for half of the time that settling may take. Source: coreos/fleet #722, #783, #108.
+ * fleet does not schedule by the states of units, but people read them, and they decide whether a boot is good. Judged at
+ * quiet moments and at the end. A state may arrive late by one call, and outlives a machine that is gone until the lease expires: so at
+ * the end it counts only if it has been wrong for half of the time that settling may take. Source: coreos/fleet #722, #783, #108.
  */
 export const statesHonest: Invariant = {
   id: 'states-honest',
@@ -19,6 +20,7 @@ export const statesHonest: Invariant = {
   nature: 'liveness',
   cases: 'state',
   judge: (view) =>
+    wrongWhileQuiet(view) ??
     judgeAtEnd(view, ({ settle, judged }) => {
       const shown = new Set(eventsOf(view, 'unit.state').map(({ unit, machine }) => `${unit} ${machine}`))
       if (fleetAtEnd(view).mismatches().next().done) return held(shown.size)
@@ -32,6 +34,16 @@ export const statesHonest: Invariant = {
         judged
       return violated({ says: `${so(begun.at)}.`, at: judged.at, events: [begun.id] })
     }),
+}
+
+/** The next change of the unit would write its state anew, and nobody would know at the end. */
+function wrongWhileQuiet(view: View): Counted | undefined {
+  for (const { mismatch, since, event } of quietMomentsOf(view)) {
+    if (mismatch === undefined) continue
+    const says = `${mismatch.says}, and that has been so since ${clock(since)} at least, though nothing disturbed the cluster.`
+    return violated({ says, at: event.at, events: [event.id] })
+  }
+  return undefined
 }
 
 const subjectOf = ({ unit, machine }: Mismatch): string => `${unit} ${machine}`

@@ -3,6 +3,7 @@ import { held, type Invariant, violated } from '../invariant.ts'
 import { hasSlots } from '../history/kinds.ts'
 import { clock } from '../history/clock.ts'
 import { type MachineEvent, traceOf } from '../history/traces.ts'
+import type { Violation } from '../verdict.ts'
 
 type Installed = EventOf<'update.installed'>
 
@@ -26,7 +27,10 @@ export const installedBootsNext: Invariant = {
       let isReplaced = false
       let loading = false
       let booted: EventOf<'boot.slot'> | undefined
-      for (const event of traceOf(view, id)) {
+      const trace = traceOf(view, id)
+      const gone = overwrittenIn(trace)
+      if (gone) return violated(gone)
+      for (const event of trace) {
         if (booted && waitsForReboot(event) === booted.version) {
           const says = `${id} said at ${clock(event.at)} that ${booted.version} waits for the reboot, which it has run since ${clock(booted.at)}.`
           return violated({ says, at: event.at, events: [booted.id, event.id] })
@@ -52,6 +56,26 @@ export const installedBootsNext: Invariant = {
     }
     return held(judged)
   },
+}
+
+/** The machine calls a release installed whose slot it has written anew since: it is going to boot another one than it says. */
+function overwrittenIn(trace: readonly MachineEvent[]): Violation | undefined {
+  const written: EventOf<'slot.written'>[] = []
+  const whole = new Map<string, EventOf<'slot.written'>>()
+  for (const event of trace) {
+    if (event.kind === 'slot.writing') whole.delete(event.slot)
+    else if (event.kind === 'slot.written') {
+      written.push(event)
+      whole.set(event.slot, event)
+    } else if (event.kind === 'update.installed') {
+      const { machine, slot, version, at, id } = event
+      const [own, last] = [written.findLast((each) => each.version === version), whole.get(slot)]
+      if (own === undefined || last === undefined || own.payload === last.payload) continue
+      const says = `${machine} said at ${clock(at)} that it would boot ${version} from slot ${slot} next, where it had written ${last.version} at ${clock(last.at)}.`
+      return { says, at, events: [last.id, id] }
+    }
+  }
+  return undefined
 }
 
 /** The release of which the event says so. */
