@@ -79,10 +79,10 @@ export function ownUnits(files: readonly DrawnUnit[]): Units {
 
 function poolOf(units: readonly DrawnUnit[]): UnitPool {
   const any = fc.constantFrom(...units)
-  const changed = any.map((unit): readonly [DrawnUnit, DrawnUnit] => [unit, otherwise(unit)])
+  const changed = any.map((unit): readonly [DrawnUnit, DrawnUnit] => [unit, nextVersionOf(unit)])
   const everywhere = units.find(({ name, text }) => requirementsOf(name, parseTypedUnitFile(text)).global)
   return {
-    unit: fc.oneof({ weight: 5, arbitrary: any }, { weight: 1, arbitrary: any.map(otherwise) }),
+    unit: fc.oneof({ weight: 5, arbitrary: any }, { weight: 1, arbitrary: any.map(nextVersionOf) }),
     changed,
     ...(units.length > 1 && {
       conflicting: fc
@@ -141,7 +141,7 @@ export const relatedIn = ({ conflicting, changed, needing, siblings }: UnitPool)
   )
 
 /** The next version of a unit's file: systemd and fleet pass over a section that begins with X-. */
-const otherwise = ({ name, text }: DrawnUnit): DrawnUnit => ({
+export const nextVersionOf = ({ name, text }: DrawnUnit): DrawnUnit => ({
   name,
   text: `${text.trimEnd()}\n\n[X-Version]\nNumber=2\n`,
 })

@@ -18,6 +18,7 @@ import { atAnyEdge } from './own-calendar.ts'
 import { type Limits, stepsFor, withItsPolicy } from './own-policy.ts'
 import { atPace, edgesOf, pacedFor } from './own-times.ts'
 import { keptClosed } from './regrouped-arbitrary.ts'
+import { withOrdersOneByOne } from './one-by-one-arbitrary.ts'
 import { withSameId } from './same-id-arbitrary.ts'
 import { withSmallPages } from './small-pages-arbitrary.ts'
 import type { Schedule, Step } from './schedule.ts'
@@ -121,7 +122,9 @@ function schedulesOf(options: ScheduleOptions): fc.Arbitrary<Schedule> {
   )
   const drawn =
     maxSteps === undefined
-      ? fc.oneof({ weight: 3, arbitrary: stories }, { weight: 2, arbitrary: fc.noBias(barrages) })
+      ? fc
+          .oneof({ weight: 3, arbitrary: stories }, { weight: 2, arbitrary: fc.noBias(barrages) })
+          .map((schedule) => withOrdersOneByOne(schedule, options.tuning !== undefined))
       : stories
   return units === SAMPLE_UNITS ? drawn.map(withNeededLoaded).map(withHabits).map(withoutDuty) : drawn // a person's own units are to run as they are
 }

@@ -10,7 +10,7 @@ import type { DrawnUnit } from '../actions/units-arbitrary.ts'
 import type { Setting } from '../machine/setting.ts'
 import { fleetOf, hasFleet, hasUpdates, membersOf, updatersOf } from '../machine/topology.ts'
 import { busyCatalogue } from './busy-catalogue-arbitrary.ts'
-import { configuredWrongly } from './long-stories-arbitrary.ts'
+import { configuredWrongly, overtakenWhileWaiting } from './long-stories-arbitrary.ts'
 import { delayed, firstRelease, releaseArbitrary, rising } from './releases-arbitrary.ts'
 import type { Operation, Step } from './schedule.ts'
 
@@ -119,7 +119,12 @@ function releases(setting: Setting): fc.Arbitrary<Workload> {
     .tuple(firstRelease(setting, brisk), fc.array(later, { maxLength: 1 }), onceMore, slips)
     .map(([first, then, asks, slip]) => rising([first, ...then, asks, slip]))
   const winding = busyCatalogue(setting)
-  return fc.oneof({ weight: 3, arbitrary: straight }, ...(winding ? [winding] : [])).map((steps) => ({ steps, more }))
+  // else a machine has rebooted long before the next release, and never writes a slot that holds an update
+  const waiting = overtakenWhileWaiting(setting, (instants) => releaseArbitrary(setting, instants, brisk))
+  const overtaken = waiting && fc.tuple(firstRelease(setting, brisk), waiting).map(rising)
+  return fc
+    .oneof({ weight: 3, arbitrary: straight }, ...[winding, overtaken].filter((each) => each !== undefined))
+    .map((steps) => ({ steps, more }))
 }
 
 const VERBS = ['start-unit', 'start-unit', 'start-unit', 'stop-unit', 'unload-unit', 'destroy-unit'] as const

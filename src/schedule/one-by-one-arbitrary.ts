@@ -1,0 +1,121 @@
+// When all else is over, an operator goes on with the units: one order after the other, each with all the time that it may take.
+//
+// Amid faults an order is soon overtaken, and nobody can say whether it was obeyed; and whoever gave up after a failed try is woken by
+// the next change. Here each order is judged by itself, with one mishap at most. It also meets programs that have been through a
+// storm: what they have kept wrongly shows only when they are asked for something again.
+
+import { reboots } from '../actions/ask-reboot.ts'
+import { METADATA_KEYS } from '../actions/ensemble-arbitrary.ts'
+import { nextVersionOf } from '../actions/unit-pool.ts'
+import type { DrawnUnit } from '../actions/units-arbitrary.ts'
+import { firstFleetOf, membersOf } from '../machine/topology.ts'
+import { fleetAtRestMs } from '../machine/tuning.ts'
+import { below, numbersFrom, scattered } from './chance.ts'
+import { FEW_MACHINES } from './few-machines.ts'
+import type { Operation, Schedule, Step } from './schedule.ts'
+import { RESTART_MS } from './ways.ts'
+import { unitsOf } from './with-units.ts'
+import { busyMs } from './workload-arbitrary.ts'
+
+const ORDERS = 7
+
+/** Of so many schedules with units one has them. They make it cost half as much again. */
+const ONE_IN = 3
+
+/**
+ * The schedule, which now and then has those orders at its end.
+ * @param isFixed its times are somebody's own: only as many orders are given as the storm has room for
+ */
+export function withOrdersOneByOne(schedule: Schedule, isFixed: boolean): Schedule {
+  const { tuning, seed } = schedule
+  if (below(ONE_IN, scattered(seed), 112) !== 0) return schedule
+  const operator = new Operator(schedule, scattered(seed) + 113)
+  const steps: Step[] = []
+  let at = busyMs(schedule)
+  for (let given = 0; given < ORDERS && (!isFixed || at < tuning.stormMs); given++) {
+    const together = operator.next()
+    steps.push(...together.map((step) => ({ when: { at }, ...step })))
+    at += fleetAtRestMs(tuning) + (together.length > 1 ? 4 : 2) * tuning.callTimeoutMs
+  }
+  if (steps.length === 0) return schedule
+  const stormMs = isFixed ? tuning.stormMs : Math.max(tuning.stormMs, at)
+  return { ...schedule, tuning: { ...tuning, stormMs }, steps: [...schedule.steps, ...steps] }
+}
+
+type Verb = `${'start' | 'load' | 'stop' | 'unload' | 'destroy' | 'submit'}-unit`
+
+/** What is asked next of a unit, by what was asked of it last. To ask the same again brings another file. */
+const AFTER: Readonly<Record<Verb, readonly Verb[]>> = {
+  'start-unit': ['start-unit', 'stop-unit', 'stop-unit', 'unload-unit', 'unload-unit', 'destroy-unit'],
+  'load-unit': ['start-unit', 'start-unit', 'unload-unit', 'load-unit'],
+  'stop-unit': ['start-unit', 'start-unit', 'unload-unit', 'destroy-unit'],
+  'unload-unit': ['start-unit', 'start-unit', 'load-unit'],
+  'submit-unit': ['start-unit', 'load-unit'],
+  'destroy-unit': ['start-unit', 'start-unit', 'load-unit', 'submit-unit'],
+}
+
+const isVerb = (kind: string): kind is Verb => Object.hasOwn(AFTER, kind)
+
+/** Knows the units of a schedule, and what was asked of each last. */
+class Operator {
+  readonly #schedule: Schedule
+  readonly #below: (most: number) => number
+  readonly #units: readonly DrawnUnit[]
+  readonly #asked = new Map<string, Verb>()
+  /** The units that have the next version of their file. */
+  readonly #changed = new Set<string>()
+
+  constructor(schedule: Schedule, chance: number) {
+    this.#schedule = schedule
+    this.#below = numbersFrom(chance)
+    this.#units = unitsOf(schedule)
+    for (const step of schedule.steps) if ('unit' in step && isVerb(step.do)) this.#asked.set(step.unit, step.do)
+  }
+
+  /** An order, and before it what goes wrong as it is given. Nothing where there are no units. */
+  next(): readonly Operation[] {
+    const [unit, machine] = [this.#oneOf(this.#units), this.#oneOf(firstFleetOf(this.#schedule.topology))]
+    if (unit === undefined || machine === undefined) return []
+    const order = (this.#below(5) === 0 ? this.#aboutMachine(machine) : undefined) ?? this.#aboutUnit(unit, machine)
+    return [...(this.#below(2) === 0 ? this.#mishap(machine) : []), order]
+  }
+
+  #aboutUnit(unit: DrawnUnit, machine: string): Operation {
+    const { name } = unit
+    const last = this.#asked.get(name) ?? 'destroy-unit'
+    const verb = this.#oneOf(AFTER[last]) ?? 'start-unit'
+    this.#asked.set(name, verb)
+    if (verb !== 'start-unit' && verb !== 'load-unit' && verb !== 'submit-unit')
+      return { do: verb, machine, unit: name }
+    if (verb === last && !this.#changed.delete(name)) this.#changed.add(name)
+    return { do: verb, machine, unit: name, file: (this.#changed.has(name) ? nextVersionOf(unit) : unit).text }
+  }
+
+  #aboutMachine(machine: string): Operation | undefined {
+    return this.#oneOf<Operation>([
+      { do: 'crash-daemon', machine, daemon: 'fleet', forMs: RESTART_MS },
+      { do: 'set-metadata', machine, key: METADATA_KEYS[0], value: this.#oneOf(['a', 'b']) ?? null },
+      ...(reboots(this.#schedule.topology).includes(machine) ? [{ do: 'ask-reboot' as const, machine }] : []),
+    ])
+  }
+
+  /** The same for each machine but the one that takes the order: nobody knows yet which of them will have to act. No session ends by it. */
+  #mishap(through: string): readonly Operation[] {
+    const { topology, tuning } = this.#schedule
+    if (membersOf(topology).length === 0) return []
+    const forMs = Math.ceil(tuning.callTimeoutMs / 2) + this.#below(tuning.callTimeoutMs)
+    const lost = { do: 'lose-answer', calls: 'writes', forMs } as const
+    const kind = this.#oneOf([
+      { do: 'crash-daemon', daemon: 'fleet', forMs },
+      { ...lost, applied: false, refused: true },
+      { ...lost, applied: this.#below(2) === 0, count: 1 + this.#below(2) },
+      { ...lost, applied: false, oneIn: 2 },
+    ] as const)
+    const others = firstFleetOf(topology).filter((id) => id !== through)
+    return kind === undefined ? [] : others.slice(0, FEW_MACHINES).map((machine) => ({ ...kind, machine }))
+  }
+
+  #oneOf<T>(some: readonly T[]): T | undefined {
+    return some[this.#below(some.length)]
+  }
+}
