@@ -49,9 +49,15 @@ test.each([
   expect(loaded.filter((name) => !LIGHT.includes(name))).toEqual(loads)
 })
 
-test.each(['locksmithctl status', 'fleetctl list-units'])('%s does not load the client behind fetch', (typed) => {
+const command = (words: string) => [path('cli/main.ts'), ...words.split(' '), '--endpoint', 'http://127.0.0.1:1']
+
+test.each([
+  ['locksmithctl status', command('locksmithctl status')],
+  ['fleetctl list-units', command('fleetctl list-units')],
+  ['the boot of a machine', [path('worlds/docker/in-container/machine-main.ts')]],
+  ['the app of a unit', [path('worlds/docker/in-container/app-main.ts')]],
+])('%s does not load the client behind fetch', (_, args) => {
   const says = `process.on('exit', () => console.error('\\n' + JSON.stringify(process.moduleLoadList)))`
-  const args = [path('cli/main.ts'), ...typed.split(' '), '--endpoint', 'http://127.0.0.1:1']
   const loaded = listedBy(`data:text/javascript,${encodeURIComponent(says)}`, args)
   expect(loaded).toContain('NativeModule http')
   expect(loaded.filter((name) => name.includes('undici'))).toEqual([])

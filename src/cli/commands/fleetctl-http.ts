@@ -5,7 +5,7 @@ import type { ApiReply, ApiRequest } from '../../fleet/api/message.ts'
 import type { Port } from '../../runtime/host.ts'
 import { Call, fail, ok, type Outcome, unknown } from '../../runtime/operation.ts'
 import type { Json } from '../../runtime/wire.ts'
-import { request } from '../../worlds/docker/http/request.ts'
+import { request } from '../../worlds/docker/http/node-http.ts'
 import { UsageError } from '../exit.ts'
 
 export const API_PORT = 'fleet-api'

@@ -1,10 +1,11 @@
 // An HTTP proxy from this host into the run's network. A client names a machine and its port (`CONNECT m0:80`, RFC 9110, 9.3.6),
 // and is connected to whatever listens there. It connects to the run's own machines only.
 
-import { createServer, type IncomingMessage, type RequestListener, type Server } from 'node:http'
+import type { IncomingMessage, RequestListener, Server } from 'node:http'
 import { connect, type Socket } from 'node:net'
 import type { MachineId } from '../../../history/event.ts'
 import { pipeSockets } from './pipe-sockets.ts'
+import { createServer } from '../http/node-http.ts'
 
 const onlyConnect: RequestListener = (_, response) => response.writeHead(405, { allow: 'CONNECT' }).end()
 

@@ -1,10 +1,10 @@
 // Forwards ports of 127.0.0.1 to ports of machines, through the run's gateway. A connection to a port on which the machine does
 // not listen at that moment is reset.
 
-import { request } from 'node:http'
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net'
 import type { MachineId } from '../../../history/event.ts'
 import { pipeSockets } from './pipe-sockets.ts'
+import { request } from '../http/node-http.ts'
 
 export class PortForwarder implements AsyncDisposable {
   readonly #gateway: URL

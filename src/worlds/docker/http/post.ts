@@ -1,8 +1,8 @@
 // One POST over real HTTP. Each has a new connection, since a reused one may lead to a server that was stopped.
 
-import { request } from 'node:http'
 import { ok, type Outcome, unknown } from '../../../runtime/operation.ts'
 import { outcomeOf } from './wire.ts'
+import { request } from './node-http.ts'
 
 export interface PostRequest {
   readonly url: string

@@ -3,7 +3,7 @@
 //
 // Plain HTTP, for the loopback or behind a proxy that terminates TLS.
 
-import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
+import type { IncomingMessage, Server, ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import type { Host, Port } from '../../../runtime/host.ts'
 import type { Kernel } from '../../../runtime/kernel.ts'
@@ -11,6 +11,7 @@ import type { Ending, Program, Recordable } from '../../../runtime/operation.ts'
 import { RandomStream } from '../../../runtime/random.ts'
 import { STORE_PORT } from '../../../store/contract.ts'
 import { refusalOf } from './browser-guard.ts'
+import { createServer } from './node-http.ts'
 
 /** What every server of this kind is told. */
 export interface HttpOptions {

@@ -1,13 +1,14 @@
 // The wire between hosts over HTTP: `POST /<service>` with a JSON body. A host without services opens no port. A refused
 // connection and an unknown service are `fail`, since the request was not executed; any later error is `unknown`.
 
-import { createServer, request as httpRequest, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
+import type { IncomingMessage, Server, ServerResponse } from 'node:http'
 import type { Port, Reply } from '../../../runtime/host.ts'
 import type { Kernel } from '../../../runtime/kernel.ts'
 import type { Mailbox } from '../../../runtime/mailbox.ts'
 import { fail, ok, type Outcome, unknown } from '../../../runtime/operation.ts'
 import type { Incoming, Json, WireRequest } from '../../../runtime/wire.ts'
 import { refusalOf } from './browser-guard.ts'
+import { createServer, request as httpRequest } from './node-http.ts'
 
 export interface HttpWireOptions {
   /** Delivers what arrives. */

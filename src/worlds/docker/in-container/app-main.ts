@@ -1,11 +1,11 @@
 // The program `app` of a machine's image, for units of tests. machine/app.ts has its arguments. It answers over HTTP with the name
 // of its unit. Units start it often, so it loads only what it needs.
 
-import { createServer, get } from 'node:http'
 import { readFileSync } from 'node:fs'
 import { hostname } from 'node:os'
 import { basename } from 'node:path'
 import { behaviourOf } from '../../../machine/app.ts'
+import { createServer, get } from '../http/node-http.ts'
 
 const ASK_AGAIN_MS = 20
 

@@ -1,10 +1,11 @@
 // Downloads over real HTTP, and resumes an earlier download (RFC 9110, 14: range requests).
 
 import { closeSync, fstatSync, mkdirSync, openSync, rmSync, statSync, writeSync } from 'node:fs'
-import { get, type IncomingMessage } from 'node:http'
+import type { IncomingMessage } from 'node:http'
 import { dirname } from 'node:path'
 import type { Fetched } from '../../../updates/engine/ports.ts'
 import { isFull } from './disk-files.ts'
+import { get } from '../http/node-http.ts'
 
 export interface Download {
   readonly url: string

@@ -2,13 +2,14 @@
 //
 // Plain HTTP, for the loopback or behind a proxy that terminates TLS.
 
-import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
+import type { IncomingMessage, Server, ServerResponse } from 'node:http'
 import { BODY_LIMIT } from '../../../fleet/api/body.ts'
 import type { ApiReply, ApiRequest } from '../../../fleet/api/message.ts'
 import { FLEET_VERSION } from '../../../fleet/config.ts'
 import type { Json } from '../../../runtime/wire.ts'
 import { refusalOf } from '../http/browser-guard.ts'
 import type { LocalAsk } from '../http/wire.ts'
+import { createServer } from '../http/node-http.ts'
 
 export interface FleetHttpOptions {
   readonly ask: LocalAsk

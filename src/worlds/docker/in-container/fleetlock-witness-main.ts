@@ -1,12 +1,13 @@
 // The first process of the container beside somebody else's FleetLock server: requests of machines go through it unchanged, and what
 // comes back is in the history before the machine has it.
 
-import { createServer, type IncomingMessage } from 'node:http'
+import type { IncomingMessage } from 'node:http'
 import { type Asked, parseRequest, PROTOCOL_HEADER } from '../../../locksmith/fleetlock/protocol.ts'
 import { FLEETLOCK_HOST } from '../../../machine/topology.ts'
 import { CONFIG_VARIABLE, FLEETLOCK_LISTEN_PORT, type WitnessPodConfig } from './config.ts'
 import { passOn, wholeOf } from './pass-on.ts'
 import { stdoutSource } from './stdout.ts'
+import { createServer } from '../http/node-http.ts'
 
 export async function main(): Promise<void> {
   process.on('SIGTERM', () => process.exit(0))

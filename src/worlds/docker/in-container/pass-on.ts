@@ -1,8 +1,9 @@
 // Passes a request on to somebody else's server, which listens in the same network namespace. The request goes as it came;
 // what comes back is shown to a witness before whoever asked has it.
 
-import { type IncomingMessage, request, type ServerResponse } from 'node:http'
+import type { IncomingMessage, ServerResponse } from 'node:http'
 import { codeOf } from '../engine/errors.ts'
+import { request } from '../http/node-http.ts'
 
 export interface Answered {
   readonly status: number

@@ -1,7 +1,6 @@
 // The store as the platform's own servers have it: through the proxies of their pod, and with writes that the harness can hold up.
 
 import { once } from 'node:events'
-import { createServer } from 'node:http'
 import { LateWrites } from '../../../machine/late-writes.ts'
 import type { Port } from '../../../runtime/host.ts'
 import type { Kernel } from '../../../runtime/kernel.ts'
@@ -9,6 +8,7 @@ import { Endpoints } from '../../../store/endpoints.ts'
 import type { ServerHost } from '../../world.ts'
 import { EtcdStore } from '../etcd/etcd-store.ts'
 import { type ServerPodConfig, WRITES_PORT } from './config.ts'
+import { createServer } from '../http/node-http.ts'
 
 /** Resolves once the harness can ask: `PUT` holds writes up, `DELETE` ends that, and each request is answered with a `WritesProbe`. */
 export async function serverStore(

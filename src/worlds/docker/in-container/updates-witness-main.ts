@@ -2,7 +2,7 @@
 // payloads of the run. Machines use one port, through a proxy; the harness and the command that tells the server what to
 // offer use another.
 
-import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
+import type { IncomingMessage, Server, ServerResponse } from 'node:http'
 import { UPDATES_HOST } from '../../../machine/topology.ts'
 import { PayloadFiles } from '../updates/payload-files.ts'
 import { CONFIG_VARIABLE, UPDATES_DIRECT_PORT, UPDATES_LISTEN_PORT, type UpdatesWitnessPodConfig } from './config.ts'
@@ -10,6 +10,7 @@ import { passOn, wholeOf } from './pass-on.ts'
 import { forTheHarness } from './payload-control.ts'
 import { stdoutSource } from './stdout.ts'
 import { type Telling, UpdatesWitness } from './updates-witness.ts'
+import { createServer } from '../http/node-http.ts'
 
 export async function main(): Promise<void> {
   process.on('SIGTERM', () => process.exit(0))

@@ -5,7 +5,7 @@ import type { ClientRequest, IncomingMessage, RequestOptions } from 'node:http'
 import { request as https } from 'node:https'
 import { fail, type Outcome, unknown } from '../../../../runtime/operation.ts'
 import { FAILURES } from '../../../../store/contract.ts'
-import { request as http } from '../../http/request.ts'
+import { request as http } from '../../http/node-http.ts'
 import type { EtcdAccess } from '../access.ts'
 import { SILENT } from '../outcome.ts'
 

@@ -1,7 +1,7 @@
 // Where a lock daemon reaches the members of etcd: a port of the machine for each, from which its requests go on unchanged, over
 // the link that the machine has to that member. On the way they are witnessed, and lost where a fault says so.
 
-import { createServer, type IncomingMessage, request as ask, type Server, type ServerResponse } from 'node:http'
+import type { IncomingMessage, Server, ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import type { MachineId } from '../../../../history/event.ts'
 import { type Losses, losingPorts } from '../../../../machine/lost-answers.ts'
@@ -10,6 +10,7 @@ import { fail, ok, type Outcome, unknown } from '../../../../runtime/operation.t
 import { STORE_PORT, type StoreEnvelope } from '../../../../store/contract.ts'
 import { codeOf } from '../../engine/errors.ts'
 import type { KeyRequest, Witness } from './witness.ts'
+import { createServer, request as ask } from '../../http/node-http.ts'
 
 const KEYS = '/v2/keys/'
 const HERE = '127.0.0.1'

@@ -1,7 +1,7 @@
 // A client of the machine's own Docker engine, for the containers that units run.
 
-import { request } from 'node:http'
 import { createInterface } from 'node:readline'
+import { request } from '../../http/node-http.ts'
 
 const SOCKET = '/run/docker.sock'
 

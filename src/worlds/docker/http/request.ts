@@ -1,7 +1,0 @@
-// Node's HTTP client, for commands that people wait for. An `import` of node:http reads each of its exports, and one of them
-// loads all of undici: a quarter of what `locksmithctl status` takes.
-
-import type * as Http from 'node:http'
-import { createRequire } from 'node:module'
-
-export const { request } = createRequire(import.meta.url)('node:http') as typeof Http
