@@ -23,20 +23,23 @@ const given = process.argv.slice(2)
 const forJest = given.filter((argument) => argument !== SET_UP)
 const NONE: Tally = { passed: 0, failed: 0, skipped: 0 }
 
+/** Trials end before they are collected as old, as in the commands (src/cli/heap.ts). That saves a tenth of the time. */
+const FOR_HUNTS = ['--no-allocation-site-pretenuring', '--min-semi-space-size=64']
+
 /** A signal ends what runs (see run-child.ts), and nothing is begun after it. */
 let isStopped = false
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => (isStopped = true))
 
 /**
  * One jest process. Whatever way it fails, the tally says so.
- * @param aside it may wait for everything else, and what it prints comes at its end
+ * @param aside it hunts: it may wait for everything else, and what it prints comes at its end
  */
 async function runJest(args: readonly string[], aside = false): Promise<Tally> {
   if (isStopped) return NONE
   const folder = mkdtempSync(join(tmpdir(), 'seatrial-tally-'))
   try {
     const file = join(folder, 'tally.json')
-    const flags = ['--experimental-vm-modules', '--disable-warning=ExperimentalWarning']
+    const flags = ['--experimental-vm-modules', '--disable-warning=ExperimentalWarning', ...(aside ? FOR_HUNTS : [])]
     // a flag that takes no list comes last, or the list would swallow the caller's first pattern
     const ours = ['--reporters=default', `--reporters=${join(root, 'scripts/tally-reporter.ts')}`, '--passWithNoTests']
     const { code, output } = await runChild(process.execPath, [...flags, jest, ...args, ...ours, ...forJest], {
