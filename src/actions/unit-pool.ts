@@ -140,6 +140,16 @@ export const relatedIn = ({ conflicting, changed, needing, siblings }: UnitPool)
     ...(siblings ? [{ weight: 1, arbitrary: siblings }] : []),
   )
 
+/** A few units, most of which have to do with each other. */
+export function fewIn(pool: UnitPool): fc.Arbitrary<readonly DrawnUnit[]> {
+  const known = fc.tuple(relatedIn(pool), fc.array(pool.unit, { maxLength: 2 })).map((drawn) => drawn.flat())
+  return fc.oneof(
+    { weight: 5, arbitrary: known },
+    ...(pool.ensemble ? [{ weight: 3, arbitrary: pool.ensemble }] : []),
+    ...(pool.pod ? [pool.pod] : []),
+  )
+}
+
 /** The next version of a unit's file: systemd and fleet pass over a section that begins with X-. */
 export const nextVersionOf = ({ name, text }: DrawnUnit): DrawnUnit => ({
   name,

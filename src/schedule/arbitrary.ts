@@ -5,7 +5,7 @@
 import fc from 'fast-check'
 import { SAMPLE_UNITS, type Units } from '../actions/unit-pool.ts'
 import type { Setting } from '../machine/setting.ts'
-import { hasUpdates, type MachineSpec, type Topology } from '../machine/topology.ts'
+import { hasFleet, hasUpdates, type MachineSpec, type Topology } from '../machine/topology.ts'
 import { QUICK, QUICK_UPDATES, REALISTIC, REALISTIC_UPDATES, type Tuning } from '../machine/tuning.ts'
 import { hasHours } from '../machine/window.ts'
 import { barrageArbitrary } from './barrage-arbitrary.ts'
@@ -18,7 +18,7 @@ import { atAnyEdge } from './own-calendar.ts'
 import { type Limits, stepsFor, withItsPolicy } from './own-policy.ts'
 import { atPace, edgesOf, pacedFor } from './own-times.ts'
 import { keptClosed } from './regrouped-arbitrary.ts'
-import { withOrdersOneByOne } from './one-by-one-arbitrary.ts'
+import { asCalmDay, calmOpening, withOrdersOneByOne } from './one-by-one-arbitrary.ts'
 import { withSameId } from './same-id-arbitrary.ts'
 import { withSmallPages } from './small-pages-arbitrary.ts'
 import type { Schedule, Step } from './schedule.ts'
@@ -104,15 +104,19 @@ function schedulesOf(options: ScheduleOptions): fc.Arbitrary<Schedule> {
   /** @param oneIn of so many clusters one has hours and strategies of its own */
   const clusters = (oneIn: number): fc.Arbitrary<Setting> =>
     topology ? plain : fc.oneof({ weight: oneIn - 1, arbitrary: plain }, { weight: 1, arbitrary: plain.chain(policed) })
-  const seeded = (setting: Setting, storms: fc.Arbitrary<readonly Step[]>): fc.Arbitrary<Schedule> =>
-    fc.tuple(SEEDS, storms).map(([seed, steps]) => {
+  const seeded = (
+    setting: Setting,
+    drawn: fc.Arbitrary<readonly Step[]>,
+    goOn = withLateChanges,
+  ): fc.Arbitrary<Schedule> =>
+    fc.tuple(SEEDS, drawn).map(([seed, steps]) => {
       const schedule = { seatrial: 'schedule' as const, version: 1 as const, seed, ...setting, steps }
       if (topology) {
-        const own = withItsPolicy(withLateChanges(schedule))
+        const own = withItsPolicy(goOn(schedule))
         return withShortHangs({ ...own, steps: [...stepsFor(limits), ...own.steps] })
       }
       const varied = withSmallPages(withSameId(options.turns === true ? apartInTurns(schedule) : schedule))
-      return withShortHangs(withLateChanges(withTimeForFloors(varied)))
+      return withShortHangs(goOn(withTimeForFloors(varied)))
     })
   const storiesOn = (setting: Setting) => stepsArbitrary({ ...setting, edges: edgesOf(setting) }, maxSteps ?? 12, units)
   const stories = clusters(2).chain((setting) => seeded(setting, storiesOn(setting)))
@@ -120,12 +124,19 @@ function schedulesOf(options: ScheduleOptions): fc.Arbitrary<Schedule> {
   const barrages = clusters(6).chain((setting) =>
     seeded(setting, barrageArbitrary(setting, units) ?? storiesOn(setting)),
   )
-  const drawn =
-    maxSteps === undefined
-      ? fc
-          .oneof({ weight: 3, arbitrary: stories }, { weight: 2, arbitrary: fc.noBias(barrages) })
-          .map((schedule) => withOrdersOneByOne(schedule, options.tuning !== undefined))
-      : stories
+  const isFixed = options.tuning !== undefined
+  const storms = fc
+    .oneof({ weight: 3, arbitrary: stories }, { weight: 2, arbitrary: fc.noBias(barrages) })
+    .map((schedule) => withOrdersOneByOne(schedule, isFixed))
+  const calmDays = clusters(2).chain((setting) =>
+    seeded(setting, calmOpening(setting, units.in(setting.topology)), (opening) => asCalmDay(opening, isFixed)),
+  )
+  // where machines update themselves there is always a release
+  const mayBeCalm = topology
+    ? hasFleet(topology) && !hasUpdates(topology)
+    : options.fleet === 'always' && options.updates !== 'always'
+  const any = mayBeCalm ? fc.oneof({ weight: 7, arbitrary: storms }, fc.noBias(calmDays)) : storms
+  const drawn = maxSteps === undefined ? any : stories
   return units === SAMPLE_UNITS ? drawn.map(withNeededLoaded).map(withHabits).map(withoutDuty) : drawn // a person's own units are to run as they are
 }
 

@@ -6,7 +6,7 @@ import { simWorld } from '../worlds/sim/sim-world.ts'
 import { cluster } from './arbitrary.ts'
 import { fleetTimes, inZones } from './fleet-arbitrary.ts'
 import { isFault } from './kinds.ts'
-import { withOrdersOneByOne } from './one-by-one-arbitrary.ts'
+import { asCalmDay, withOrdersOneByOne } from './one-by-one-arbitrary.ts'
 import type { Schedule, Step } from './schedule.ts'
 
 const FILE = '[Service]\nExecStart=/usr/bin/app\n'
@@ -29,9 +29,9 @@ const instantsOf = ({ steps }: Schedule): readonly number[] => [
 
 const ordered = withOrders(schedules([START]), false)
 
-test('about a third of the schedules get seven orders, all within their storm', () => {
-  expect(ordered.length).toBeGreaterThan(20)
-  expect(ordered.length).toBeLessThan(40)
+test('about a quarter of the storms get orders at seven instants, all within their storm', () => {
+  expect(ordered.length).toBeGreaterThan(15)
+  expect(ordered.length).toBeLessThan(30)
   for (const each of ordered) {
     expect(instantsOf(each)).toHaveLength(7)
     expect(Math.max(...instantsOf(each))).toBeLessThan(each.tuning.stormMs)
@@ -61,6 +61,14 @@ test("times of one's own stay, with as many orders as they have room for", () =>
   const fixed = withOrders(schedules([START], 25_000), true)
   expect(new Set(fixed.map(({ tuning }) => tuning.stormMs))).toEqual(new Set([25_000]))
   expect(new Set(fixed.map((each) => instantsOf(each).length))).toEqual(new Set([2]))
+})
+
+test('on a calm day the orders begin as soon as the units have had their time', () => {
+  for (const opening of schedules([START])) {
+    const instants = instantsOf(asCalmDay(opening, false))
+    expect(instants).toHaveLength(7)
+    expect(instants[0]).toBeLessThan(8 * QUICK.callTimeoutMs)
+  }
 })
 
 test('a schedule without units stays as it is', () => {

@@ -1,13 +1,15 @@
-// When all else is over, an operator goes on with the units: one order after the other, each with all the time that it may take.
+// On a calm day, or when a storm is over, an operator sees to the units: one order after the other, each with all the time that it may take.
 //
 // Amid faults an order is soon overtaken, and nobody can say whether it was obeyed; and whoever gave up after a failed try is woken by
-// the next change. Here each order is judged by itself, with one mishap at most. It also meets programs that have been through a
-// storm: what they have kept wrongly shows only when they are asked for something again.
+// the next change. Here each order is judged by itself, with one mishap at most. After a storm it also shows what programs have
+// kept wrongly, which nobody sees until they are asked for something again.
 
+import fc from 'fast-check'
 import { reboots } from '../actions/ask-reboot.ts'
 import { METADATA_KEYS } from '../actions/ensemble-arbitrary.ts'
-import { nextVersionOf } from '../actions/unit-pool.ts'
+import { fewIn, nextVersionOf, type UnitPool } from '../actions/unit-pool.ts'
 import type { DrawnUnit } from '../actions/units-arbitrary.ts'
+import type { Setting } from '../machine/setting.ts'
 import { firstFleetOf, membersOf } from '../machine/topology.ts'
 import { fleetAtRestMs } from '../machine/tuning.ts'
 import { below, numbersFrom, scattered } from './chance.ts'
@@ -19,23 +21,43 @@ import { busyMs } from './workload-arbitrary.ts'
 
 const ORDERS = 7
 
-/** Of so many schedules with units one has them. They make it cost half as much again. */
-const ONE_IN = 3
+/** Of so many storms with units one ends in them. They make it cost half as much again. */
+const ONE_IN = 4
 
 /**
  * The schedule, which now and then has those orders at its end.
  * @param isFixed its times are somebody's own: only as many orders are given as the storm has room for
  */
 export function withOrdersOneByOne(schedule: Schedule, isFixed: boolean): Schedule {
+  return below(ONE_IN, scattered(schedule.seed), 112) === 0 ? ordered(schedule, busyMs(schedule), isFixed) : schedule
+}
+
+/** How a calm day begins: a few units are started. */
+export function calmOpening({ topology }: Setting, pool: UnitPool): fc.Arbitrary<readonly Step[]> {
+  const [machine] = firstFleetOf(topology)
+  if (machine === undefined) return fc.constant([])
+  return fewIn(pool).map((few) =>
+    few.map(({ name: unit, text: file }) => ({ when: { at: 0 }, do: 'start-unit', machine, unit, file })),
+  )
+}
+
+/** That opening, and nothing but the orders. */
+export const asCalmDay = (opening: Schedule, isFixed: boolean): Schedule =>
+  ordered(opening, spanMs(opening, false), isFixed)
+
+/** From one order to the next. */
+const spanMs = ({ tuning }: Setting, hasMishap: boolean): number =>
+  fleetAtRestMs(tuning) + (hasMishap ? 4 : 2) * tuning.callTimeoutMs
+
+function ordered(schedule: Schedule, from: number, isFixed: boolean): Schedule {
   const { tuning, seed } = schedule
-  if (below(ONE_IN, scattered(seed), 112) !== 0) return schedule
   const operator = new Operator(schedule, scattered(seed) + 113)
   const steps: Step[] = []
-  let at = busyMs(schedule)
+  let at = from
   for (let given = 0; given < ORDERS && (!isFixed || at < tuning.stormMs); given++) {
     const together = operator.next()
     steps.push(...together.map((step) => ({ when: { at }, ...step })))
-    at += fleetAtRestMs(tuning) + (together.length > 1 ? 4 : 2) * tuning.callTimeoutMs
+    at += spanMs(schedule, together.length > 1)
   }
   if (steps.length === 0) return schedule
   const stormMs = isFixed ? tuning.stormMs : Math.max(tuning.stormMs, at)
@@ -72,12 +94,21 @@ class Operator {
     for (const step of schedule.steps) if ('unit' in step && isVerb(step.do)) this.#asked.set(step.unit, step.do)
   }
 
-  /** An order, and before it what goes wrong as it is given. Nothing where there are no units. */
+  /** An order; or what goes wrong, and one or two orders that are given just then. Nothing where there are no units. */
   next(): readonly Operation[] {
-    const [unit, machine] = [this.#oneOf(this.#units), this.#oneOf(firstFleetOf(this.#schedule.topology))]
+    const [unit, machine] = [this.#nextUnit(), this.#oneOf(firstFleetOf(this.#schedule.topology))]
     if (unit === undefined || machine === undefined) return []
     const order = (this.#below(5) === 0 ? this.#aboutMachine(machine) : undefined) ?? this.#aboutUnit(unit, machine)
-    return [...(this.#below(2) === 0 ? this.#mishap(machine) : []), order]
+    if (this.#below(2) === 0) return [order]
+    // who hears nothing for a while learns the outcome of both, and not the way there
+    const other = this.#below(2) === 0 ? this.#nextUnit() : undefined
+    return [...this.#mishap(machine), order, ...(other && other !== unit ? [this.#aboutUnit(other, machine)] : [])]
+  }
+
+  /** Those that are down come more often. Else soon few would run, and none would meet another. */
+  #nextUnit(): DrawnUnit | undefined {
+    const down = this.#units.filter(({ name }) => this.#asked.get(name) !== 'start-unit')
+    return (this.#below(2) === 0 ? this.#oneOf(down) : undefined) ?? this.#oneOf(this.#units)
   }
 
   #aboutUnit(unit: DrawnUnit, machine: string): Operation {

@@ -5,7 +5,7 @@ import fc from 'fast-check'
 import { reboots } from '../actions/ask-reboot.ts'
 import { actions } from '../actions/index.ts'
 import { mostlyInstalled } from '../actions/publish.ts'
-import { relatedIn, type UnitPool } from '../actions/unit-pool.ts'
+import { fewIn, type UnitPool } from '../actions/unit-pool.ts'
 import type { DrawnUnit } from '../actions/units-arbitrary.ts'
 import type { Setting } from '../machine/setting.ts'
 import { fleetOf, hasFleet, hasUpdates, membersOf, updatersOf } from '../machine/topology.ts'
@@ -141,21 +141,14 @@ function units(setting: Setting, pool: UnitPool): fc.Arbitrary<Workload> {
       )
   const within = (max: number, operations: fc.Arbitrary<Operation>): fc.Arbitrary<Step> =>
     fc.tuple(fc.nat({ max }), operations).map(([at, operation]) => ({ when: { at }, ...operation }))
-  const known = fc.tuple(relatedIn(pool), fc.array(pool.unit, { maxLength: 2 })).map((drawn) => drawn.flat())
   const metadata = drawnOf(setting, 'set-metadata')
-  return fc
-    .oneof(
-      { weight: 5, arbitrary: known },
-      ...(pool.ensemble ? [{ weight: 3, arbitrary: pool.ensemble }] : []),
-      ...(pool.pod ? [pool.pod] : []),
-    )
-    .chain((few) => {
-      const starts = few.map((unit) => within(tuning.callTimeoutMs, asked(fc.constant(unit), ['start-unit'])))
-      const change = asked(fc.constantFrom(...few), VERBS)
-      const more = [change, change, change, change, ...metadata, ...drawnOf(setting, 'compact')]
-      const later = fc.oneof({ weight: 7, arbitrary: change }, ...metadata)
-      return fc
-        .tuple(fc.tuple(...starts), fc.array(within(busyMs(setting), later), { maxLength: 6 }))
-        .map((steps) => ({ steps: steps.flat(), more }))
-    })
+  return fewIn(pool).chain((few) => {
+    const starts = few.map((unit) => within(tuning.callTimeoutMs, asked(fc.constant(unit), ['start-unit'])))
+    const change = asked(fc.constantFrom(...few), VERBS)
+    const more = [change, change, change, change, ...metadata, ...drawnOf(setting, 'compact')]
+    const later = fc.oneof({ weight: 7, arbitrary: change }, ...metadata)
+    return fc
+      .tuple(fc.tuple(...starts), fc.array(within(busyMs(setting), later), { maxLength: 6 }))
+      .map((steps) => ({ steps: steps.flat(), more }))
+  })
 }
