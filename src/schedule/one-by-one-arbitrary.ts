@@ -101,7 +101,7 @@ class Operator {
     const order = (this.#below(5) === 0 ? this.#aboutMachine(machine) : undefined) ?? this.#aboutUnit(unit, machine)
     if (this.#below(2) === 0) return [order]
     // who hears nothing for a while learns the outcome of both, and not the way there
-    const other = this.#below(2) === 0 ? this.#nextUnit() : undefined
+    const other = this.#nextUnit()
     return [...this.#mishap(machine), order, ...(other && other !== unit ? [this.#aboutUnit(other, machine)] : [])]
   }
 
