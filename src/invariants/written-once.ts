@@ -1,3 +1,5 @@
+import { jobKey } from '../fleet/registry/keys.ts'
+import { parseKey } from '../fleet/registry/parse-key.ts'
 import type { EventOf } from '../history/event.ts'
 import { onlyLooks } from './history/applied.ts'
 import { isCalm } from './history/calm.ts'
@@ -28,6 +30,9 @@ export const writtenOnce: Invariant = {
         known.delete(event.key)
         continue
       }
+      const subject = parseKey(event.key)
+      // a claim is for one file: its holder takes it anew for the next, however much later that one can start
+      if (subject?.kind === 'job' && subject.part === 'object') known.delete(jobKey(subject.name, 'job-state'))
       const before = known.get(event.key)
       const isAgain =
         before?.event.value === event.value &&
@@ -35,7 +40,7 @@ export const writtenOnce: Invariant = {
         !asked.hasBetween(event.at - callTimeoutMs, event.at) // people may ask for what is so already
       const again = isAgain ? before.again + 1 : 0
       if (again > MOST_AGAIN) {
-        const says = `${event.key} was written again at ${clock(event.at)} as it had stood there, for the ${again}th time in a row, though nothing disturbed the cluster.`
+        const says = `${event.key} was written again at ${clock(event.at)} as it had stood there, for the second time in a row, though nothing disturbed the cluster.`
         return violated({ says, at: event.at, events: [before?.event.id ?? event.id, event.id] })
       }
       known.set(event.key, { event, again })
