@@ -135,8 +135,8 @@ function schedulesOf(options: ScheduleOptions): fc.Arbitrary<Schedule> {
   const mayBeCalm = topology
     ? hasFleet(topology) && !hasUpdates(topology)
     : options.fleet === 'always' && options.updates !== 'always'
-  const any = mayBeCalm ? fc.oneof({ weight: 7, arbitrary: storms }, fc.noBias(calmDays)) : storms
-  const drawn = maxSteps === undefined ? any : stories
+  const ofEveryKind = mayBeCalm ? fc.oneof({ weight: 7, arbitrary: storms }, fc.noBias(calmDays)) : storms
+  const drawn = maxSteps === undefined ? ofEveryKind : stories
   return units === SAMPLE_UNITS ? drawn.map(withNeededLoaded).map(withHabits).map(withoutDuty) : drawn // a person's own units are to run as they are
 }
 

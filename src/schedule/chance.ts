@@ -27,3 +27,9 @@ export function numbersFrom(chance: number): (most: number) => number {
   let last = chance
   return (most) => (last = scattered(last)) % Math.max(1, most)
 }
+
+/** Gives one of some each time, by the next of those numbers; undefined: there are none. */
+export const pickingBy =
+  (next: (most: number) => number) =>
+  <T>(some: readonly T[]): T | undefined =>
+    some[next(some.length)]

@@ -4,7 +4,7 @@
 import { reboots } from '../actions/ask-reboot.ts'
 import { LEAST_DELAY_MS } from '../faults/slowed.ts'
 import { firstFleetOf, membersOf } from '../machine/topology.ts'
-import { numbersFrom } from './chance.ts'
+import { numbersFrom, pickingBy } from './chance.ts'
 import { FEW_MACHINES } from './few-machines.ts'
 import type { Schedule, Step } from './schedule.ts'
 
@@ -21,7 +21,7 @@ export function changedWhileHeldUp(
   chance: number,
 ): readonly Step[] {
   const below = numbersFrom(chance)
-  const pick = <T>(some: readonly T[]): T | undefined => some[below(some.length)]
+  const pick = pickingBy(below)
   const present = firstFleetOf(topology)
   const started = steps.filter((step): step is Start => step.do === 'start-unit' && 'at' in step.when)
   const [unit, other, machine, through] = [pick(started), pick(started), pick(present), pick(present)]

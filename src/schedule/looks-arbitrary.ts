@@ -2,7 +2,7 @@
 
 import { LISTS } from '../actions/list.ts'
 import { firstFleetOf } from '../machine/topology.ts'
-import { numbersFrom } from './chance.ts'
+import { numbersFrom, pickingBy } from './chance.ts'
 import { delayed } from './releases-arbitrary.ts'
 import type { Schedule, Step } from './schedule.ts'
 
@@ -11,7 +11,7 @@ const LOOKS = 3
 /** Some of the steps are followed by a list: while a fault lasts or as it ends, and mostly through the machine that it struck. */
 export function looked({ topology, tuning: { callTimeoutMs }, steps }: Schedule, chance: number): readonly Step[] {
   const below = numbersFrom(chance + 90)
-  const pick = <T>(some: readonly T[]): T | undefined => some[below(some.length)]
+  const pick = pickingBy(below)
   const machines = firstFleetOf(topology)
   const faults = steps.filter((step) => 'forMs' in step)
   return Array.from({ length: LOOKS }).flatMap((_, index): readonly Step[] => {

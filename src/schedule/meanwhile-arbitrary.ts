@@ -4,7 +4,7 @@
 import { reboots } from '../actions/ask-reboot.ts'
 import type { Calls } from '../machine/control.ts'
 import { machineOf, type Topology } from '../machine/topology.ts'
-import { numbersFrom } from './chance.ts'
+import { numbersFrom, pickingBy } from './chance.ts'
 import { isFault } from './kinds.ts'
 import type { Schedule, Step, When } from './schedule.ts'
 import { RESTART_MS, waysIn } from './ways.ts'
@@ -17,7 +17,7 @@ import { RESTART_MS, waysIn } from './ways.ts'
  */
 export function meanwhile({ topology, tuning, steps }: Schedule, chance: number): readonly Step[] {
   const below = numbersFrom(chance + 92)
-  const pick = <T>(some: readonly T[]): T | undefined => some[below(some.length)]
+  const pick = pickingBy(below)
   const ways = waysIn(topology)
   // every cluster has the lock of the store: what it has beside that comes more often
   const way = pick([...ways, ...ways.filter(({ daemon }) => daemon !== 'lock daemon'), ...ways.slice(-1)])

@@ -3,7 +3,7 @@
 
 import { reboots } from '../actions/ask-reboot.ts'
 import { firstFleetOf, membersOf } from '../machine/topology.ts'
-import { numbersFrom } from './chance.ts'
+import { numbersFrom, pickingBy } from './chance.ts'
 import { FEW_MACHINES } from './few-machines.ts'
 import type { Schedule, Step } from './schedule.ts'
 
@@ -16,7 +16,7 @@ const UNDONE_BY = ['stop-unit', 'unload-unit', 'destroy-unit'] as const
  */
 export function byOldNews({ topology, tuning, steps }: Schedule, chance: number): readonly Step[] {
   const below = numbersFrom(chance + 93)
-  const pick = <T>(some: readonly T[]): T | undefined => some[below(some.length)]
+  const pick = pickingBy(below)
   const { callTimeoutMs, fleet } = tuning
   const machines = firstFleetOf(topology)
   const machine = pick(machines)

@@ -12,7 +12,7 @@ import type { DrawnUnit } from '../actions/units-arbitrary.ts'
 import type { Setting } from '../machine/setting.ts'
 import { firstFleetOf, membersOf } from '../machine/topology.ts'
 import { fleetAtRestMs } from '../machine/tuning.ts'
-import { below, numbersFrom, scattered } from './chance.ts'
+import { below, numbersFrom, pickingBy, scattered } from './chance.ts'
 import { FEW_MACHINES } from './few-machines.ts'
 import type { Operation, Schedule, Step } from './schedule.ts'
 import { RESTART_MS } from './ways.ts'
@@ -82,6 +82,7 @@ const isVerb = (kind: string): kind is Verb => Object.hasOwn(AFTER, kind)
 class Operator {
   readonly #schedule: Schedule
   readonly #below: (most: number) => number
+  readonly #oneOf: ReturnType<typeof pickingBy>
   readonly #units: readonly DrawnUnit[]
   readonly #asked = new Map<string, Verb>()
   /** The units that have the next version of their file. */
@@ -90,6 +91,7 @@ class Operator {
   constructor(schedule: Schedule, chance: number) {
     this.#schedule = schedule
     this.#below = numbersFrom(chance)
+    this.#oneOf = pickingBy(this.#below)
     this.#units = unitsOf(schedule)
     for (const step of schedule.steps) if ('unit' in step && isVerb(step.do)) this.#asked.set(step.unit, step.do)
   }
@@ -144,9 +146,5 @@ class Operator {
     ] as const)
     const others = firstFleetOf(topology).filter((id) => id !== through)
     return kind === undefined ? [] : others.slice(0, FEW_MACHINES).map((machine) => ({ ...kind, machine }))
-  }
-
-  #oneOf<T>(some: readonly T[]): T | undefined {
-    return some[this.#below(some.length)]
   }
 }
