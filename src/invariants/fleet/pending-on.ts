@@ -6,7 +6,9 @@ import type { Snapshot } from '../../fleet/snapshot.ts'
 import type { EventOf, MachineId } from '../../history/event.ts'
 import { conditionOf } from '../rules/conditions.ts'
 import { tiesOf } from '../../fleet/manager/read/ties.ts'
-import { hasAllItNeeds, onCall } from '../rules/ties.ts'
+import type { Unit } from '../../fleet/unit.ts'
+import { hasAllItNeeds, onCall, startedWith } from '../rules/ties.ts'
+import { areInConflict } from '../rules/units.ts'
 import { isStarting, isStartingOrStopping, isUnusable } from './shown-units.ts'
 import type { UnitProcesses } from './unit-processes.ts'
 import type { UnitRecords } from './unit-records.ts'
@@ -35,6 +37,8 @@ export function* pendingOn(known: KnownOfUnits, id: MachineId): Generator<string
     if (unknown.includes(name) || (mayRun(name) && units.get(name)?.unit.hash === hash)) continue
     yield `a process of ${name}${mayRun(name) ? ', from another file,' : ''} still runs on ${id}${leftBy(snapshot, name)}`
   }
+  const leftRunning = unknown.flatMap((name) => (isUnderWay(shown?.get(name)) && snapshot.jobs.get(name)?.unit) || [])
+  const hasRival = (unit: Unit): boolean => leftRunning.some((other) => areInConflict(unit, other))
   for (const wanted of units.values()) {
     const { name } = wanted.unit
     const lacks = !hasAllItNeeds(wanted.unit, (other) =>
@@ -43,6 +47,7 @@ export function* pendingOn(known: KnownOfUnits, id: MachineId): Generator<string
     const why = pendingFor(known, wanted, id, shown?.get(name), {
       isCalled: called.has(name) || timed.has(name),
       lacks,
+      isKeptOut: leftRunning.length > 0 && startedWith(wanted.unit, (other) => units.get(other)?.unit).some(hasRival),
       mayWait: tiesOf(wanted.unit).starts.some((other) => isStarting(shown?.get(other))),
     })
     if (why !== undefined) yield why
@@ -78,6 +83,8 @@ interface Circumstances {
   readonly isCalled: boolean
   /** A unit that it needs is not there, or cannot be used. */
   readonly lacks: boolean
+  /** It, or one that is started with it, conflicts with a unit that cannot be read, and so is left running. */
+  readonly isKeptOut: boolean
   /** One that is started with it is still starting. Meanwhile it is shown as it was before, also as failed. */
   readonly mayWait: boolean
 }
@@ -87,7 +94,7 @@ function pendingFor(
   { unit, targetState }: DesiredUnit,
   id: MachineId,
   state: Shown | undefined,
-  { isCalled, lacks, mayWait }: Circumstances,
+  { isCalled, lacks, isKeptOut, mayWait }: Circumstances,
 ): string | undefined {
   const { name, hash, requirements } = unit
   if (state === undefined || state.hash !== hash) return `${name} is not loaded on ${id}`
@@ -95,6 +102,7 @@ function pendingFor(
   if (isCalled && state.active === 'activating' && processes.hasRun(id, name)) return undefined // so does one that was started
   if (isStartingOrStopping(state)) return `${name} is ${state.active} on ${id}`
   if (targetState === 'loaded') return state.active === 'active' ? `${name} still runs on ${id}` : undefined
+  if (isKeptOut && isAtRest(state)) return undefined
   if (!requirements.global && snapshot.claims.get(name) !== id) return `${name} has not started on ${id}`
   if (!name.endsWith('.service')) return undefined // only services have main processes
   if (lacks) return undefined // systemd starts it only where the others are
@@ -126,5 +134,7 @@ function hasHadItsTurn(records: UnitRecords, { machine, unit }: Shown): boolean 
 }
 
 const isAtRest = ({ active }: Shown): boolean => active === 'inactive' || active === 'failed'
+
+const isUnderWay = (state: Shown | undefined): boolean => state !== undefined && !isAtRest(state)
 
 const isRunning = ({ active, sub }: Shown): boolean => active === 'active' && sub === 'running'

@@ -18,6 +18,10 @@ export function hasAllItNeeds(unit: Unit, there: (name: UnitName) => Unit | unde
   )
 }
 
+/** The unit, and those that are there and that systemd starts with it. */
+export const startedWith = (unit: Unit, there: (name: UnitName) => Unit | undefined): readonly Unit[] =>
+  reached(unit, 'starts', there)
+
 /** The unit, and those that are there and that it has such a tie to, also in turn. */
 function reached(first: Unit, tie: Tie, there: (name: UnitName) => Unit | undefined): readonly Unit[] {
   const units = new Set([first])
