@@ -10,11 +10,15 @@ export const saying = (file: string, line: string): string =>
 
 const inFleet = (line: string): string => saying(PLAIN_FILE, line)
 
-/** A program that fails, ends, will not stop or is slow to, and a unit for every machine. */
-export const ODD_FILES: readonly string[] = [
-  ...['--exit 1', '--after-ms 300', '--ignore-term', '--stop-ms 300'].map((habit) => `${PLAIN_FILE.trim()} ${habit}\n`),
-  inFleet('Global=true'),
-]
+/** What a program is told that fails, ends, will not stop or is slow to. */
+const HABITS = ['--exit 1', '--after-ms 300', '--ignore-term', '--stop-ms 300']
+
+/** The file with each such program in the place of its own. */
+export const withHabits = (file: string): readonly string[] =>
+  HABITS.map((habit) => file.replace(/^ExecStart=.*$/m, `ExecStart=/usr/bin/app ${habit}`))
+
+/** Each such program, and a unit for every machine. */
+export const ODD_FILES: readonly string[] = [...withHabits(PLAIN_FILE), inFleet('Global=true')]
 
 /** How one unit speaks of another. */
 export const tiesTo = (other: string): readonly string[] => [
@@ -36,10 +40,13 @@ export function tidied(file: string): string {
   return `${lines.replace(/\n\[[\w-]+]$/, '').replaceAll('\n[', '\n\n[')}\n`
 }
 
-/** With each of these units in the place of a pattern that it matches. */
+/** No step brings it. It gets its plain name with the others. */
+const NOWHERE = 'z.service'
+
+/** With each of these units in the place of a pattern that it matches, and with one that is nowhere. */
 export const withoutGlobs = (file: string, units: readonly string[]): readonly string[] =>
   [...file.matchAll(/(?<=^Conflicts=.*)[^\s=]*[*?[]\S*/gm)].flatMap(([glob]) =>
-    units.filter((unit) => matchesGlob(glob, unit)).map((unit) => file.replace(glob, unit)),
+    [...units.filter((unit) => matchesGlob(glob, unit)), NOWHERE].map((unit) => file.replace(glob, unit)),
   )
 
 /** How long a program takes for something. */

@@ -3,6 +3,7 @@ import { describe, expect, test } from '@jest/globals'
 import fc from 'fast-check'
 import { readUnit } from '../../fleet/read-unit.ts'
 import { conflictBetween } from '../../fleet/x-fleet/conflicts.ts'
+import { matchesGlob } from '../../fleet/x-fleet/glob.ts'
 import { hasFleet } from '../../machine/topology.ts'
 import { cluster, scheduleArbitrary } from '../../schedule/arbitrary.ts'
 import type { Schedule, Step } from '../../schedule/schedule.ts'
@@ -151,6 +152,47 @@ describe('minimise, of units that conflict', () => {
     ].map((steps) => ended(steps, fails))
     expect(ends[0]).toMatchObject([{ unit: 'a.service' }, { unit: 'b.service' }])
     expect(ends).toEqual([ends[0], ends[0], ends[0]])
+  })
+
+  test('a unit that is only spoken of has a plain name too, but one that machines have keeps its own', () => {
+    const needing = `[Unit]\nRequires=docker.service\n\n${PLAIN_FILE}`
+    const fails = (each: Schedule): boolean =>
+      JSON.stringify(each.steps).includes('Requires=docker.service') &&
+      units(each).some(({ name, requirements }) => requirements.conflicts.some((glob) => !matchesGlob(glob, name)))
+    for (const other of ['sidekick.service', 'z.service', '*t.service']) {
+      expect(ended([start('dog.service', against(other, needing))], fails)).toMatchObject([
+        { unit: 'a.service', file: expect.stringMatching(/^Conflicts=b\.service$/m) },
+      ])
+    }
+  })
+
+  test('of programs that do the same harm the plainest is taken, whatever else the file has to say', () => {
+    const fails = (each: Schedule): boolean =>
+      /--stop-ms|--ignore-term/.test(JSON.stringify(each.steps)) && units(each).some((unit) => unit.requirements.global)
+    const global = (options: string): string => `${program(options)}\n[X-Fleet]\nGlobal=true\n`
+    expect(ended([start('a.service', global('--stop-ms 300'))], fails)).toMatchObject([
+      { file: global('--ignore-term') },
+    ])
+  })
+
+  test('zones are called by the order in which the steps name them', () => {
+    const isOutOfItsZone = ({ steps, topology: { machines } }: Schedule): boolean => {
+      const wanted = /zone=(\w+)/.exec(JSON.stringify(steps))?.[1]
+      const has = machines[0]?.fleet?.metadata['zone']
+      return wanted !== undefined && has === wanted && steps.some((step) => step.do === 'set-metadata')
+    }
+    const [one, other] = [
+      ['a', 'b'],
+      ['west', 'a'],
+    ].map(([from, to]) => {
+      const machines = topology.machines.map((each) => ({ ...each, fleet: { metadata: { zone: from! } } }))
+      const steps: Step[] = [
+        start('a.service', `${PLAIN_FILE}\n[X-Fleet]\nMachineMetadata=zone=${from}\n`),
+        { when: { at: 0 }, do: 'set-metadata', machine: 'm0', key: 'zone', value: to! },
+      ]
+      return minimise({ ...some!, topology: { machines }, steps }, isOutOfItsZone, { keepTopology: false }).schedule
+    })
+    expect(other).toEqual(one)
   })
 
   test('another file does what took a step', () => {

@@ -5,7 +5,18 @@ import { hasFleet, type MachineSpec } from '../../machine/topology.ts'
 import { notApplicable } from '../../schedule/kinds.ts'
 import type { Schedule, Step } from '../../schedule/schedule.ts'
 import { onPlainClusters } from './cluster.ts'
-import { CHANGED_FILE, ODD_FILES, PLAIN_FILE, plainerFiles, saying, tidied, tiesTo, withoutGlobs } from './files.ts'
+import {
+  CHANGED_FILE,
+  ODD_FILES,
+  PLAIN_FILE,
+  plainerFiles,
+  saying,
+  tidied,
+  tiesTo,
+  withHabits,
+  withoutGlobs,
+} from './files.ts'
+import { withPlainValues } from './metadata-values.ts'
 import type { Search } from './search.ts'
 import { eachStep } from './steps.ts'
 import { withPlainNames } from './unit-names.ts'
@@ -52,10 +63,11 @@ export function unitsFirst(search: Search): void {
   )
 }
 
-/** Units have plain names, and their files say no more than they must. */
+/** Units and metadata have plain names, and their files say no more than they must. */
 export function plainUnits(search: Search): void {
   if (search.best.apps !== undefined) return
   withPlainNames(search.best).some((candidate) => search.try(candidate))
+  search.try(withPlainValues(search.best))
   eachStep(search, (step) => {
     if (!bringsUnit(step)) return []
     const files = [PLAIN_FILE, ...plainerFiles(step.file, step.unit), ...withoutGlobs(step.file, unitsIn(search.best))]
@@ -68,11 +80,14 @@ export function otherFiles(search: Search): void {
   eachStep(search, (step) => withOtherFiles(step, search.best))
 }
 
-/** The step with each of the files that say one thing. */
+/** The step with each of the files that say one thing, and with its own file for another program. */
 export function withOtherFiles(step: Step, schedule: Schedule): readonly Step[] {
   if (!bringsUnit(step)) return []
   const others = [...new Set([...unitsIn(schedule), 'b.service'])].filter((unit) => unit !== step.unit)
-  return [CHANGED_FILE, ...ODD_FILES, ...others.flatMap(tiesTo)].map((file) => ({ ...step, file }))
+  return [CHANGED_FILE, ...ODD_FILES, ...others.flatMap(tiesTo), ...withHabits(step.file)].map((file) => ({
+    ...step,
+    file,
+  }))
 }
 
 /** Of two units that conflict the other one says so, or two are brought at once, the other one first. */

@@ -1,17 +1,25 @@
-// What minimising calls units: a, b, … and instances 1, 2, …, in the order in which the steps name them.
+// What minimising calls units: a, b, … and instances 1, 2, …, in the order in which the steps name them. Those of which only files
+// speak come last.
 
+import { isOnEveryMachine } from '../../fleet/manager/read/machine-units.ts'
 import type { Schedule, Step } from '../../schedule/schedule.ts'
 
 /** The db of `db@2.service`, and the 2. */
 const PREFIX = /^[\w-]+(?=[@.])/g
 const INSTANCE = /(?<=@)\w+(?=\.)/g
 
-/** What matches in the names of units, in the order in which the steps name them. */
-const namesIn = ({ steps }: Schedule, part: RegExp): readonly string[] => [
-  ...new Set(steps.flatMap((step) => ('unit' in step ? (step.unit.match(part) ?? []) : []))),
-]
+/** A whole name in a file, and no piece of a pattern or a path. */
+const SPOKEN_OF = /(?<=[= ])[\w-]+(?:@\w*)?\.service\b/g
 
-const letterAt = (index: number): string => String.fromCodePoint('a'.codePointAt(0)! + (index % 26))
+/** What matches in the names of units, in that order. */
+function namesIn({ steps }: Schedule, part: RegExp): readonly string[] {
+  const named = steps.flatMap((step) => ('unit' in step ? step.unit : []))
+  const spokenOf = steps.flatMap((step) => ('file' in step && step.file?.match(SPOKEN_OF)) || [])
+  const units = [...named, ...spokenOf.filter((unit) => !isOnEveryMachine(unit))]
+  return [...new Set(units.flatMap((unit) => unit.match(part) ?? []))]
+}
+
+export const letterAt = (index: number): string => String.fromCodePoint('a'.codePointAt(0)! + (index % 26))
 
 /** How many units have another name than their place gives them. */
 export const misnamedIn = (schedule: Schedule): number =>
