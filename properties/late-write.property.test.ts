@@ -36,3 +36,24 @@ describe.each([1, 2, 6])('a write that comes late (seed %i)', (seed) => {
     expect(violatedBy(runTrialNow(simWorld, lateWrite(seed), releasedOnce).judgement)).toEqual(['locks-drain'])
   })
 })
+
+describe.each([
+  ['lost', { applied: true, lateMs: 30_000 }],
+  ['held up', { applied: false, heldMs: 30_000 }],
+])('a write that is %s, and made when the cluster has long been at rest', (_, late) => {
+  const schedule: Schedule = {
+    ...lateWrite(0),
+    steps: [
+      { when: { at: 0 }, do: 'lose-answer', machine: 'm3', calls: 'writes', ...late, forMs: 100 },
+      { when: { at: 0 }, do: 'ask-reboot', machine: 'm3' },
+      { when: { at: 99 }, do: 'power-cut', machine: 'm3', forMs: 100 },
+    ],
+  }
+
+  test('is waited for, and then the cluster has all its time to settle', () => {
+    const { judgement } = runTrialNow(simWorld, schedule, reference)
+    expect(judgement.verdict).toBe('holds')
+    expect(judgement.goals.find(({ id }) => id === 'late-write-drained')?.met).toBe(true)
+    expect(violatedBy(runTrialNow(simWorld, schedule, releasedOnce).judgement)).toEqual(['locks-drain'])
+  })
+})

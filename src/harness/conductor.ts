@@ -48,6 +48,9 @@ export function* conduct(written: Schedule, { orders, tellsLate = false }: Condu
   storm.healing = true
   yield* phase('heal')
   yield* all(steps)
+  // a fault has not done its harm before the last call is made that it held up
+  const lingersMs = quiescence.healedAt - (yield* now())
+  if (lingersMs > 0) yield* sleep(lingersMs)
 
   yield* phase('settle')
   const rest = yield* firstOf({ quiet: comeToRest(quiescence, tuning), late: pause(tuning.settleMs) })

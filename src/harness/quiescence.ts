@@ -9,6 +9,7 @@ import type { Setting } from '../machine/setting.ts'
 import { isFault } from '../schedule/kinds.ts'
 import type { Schedule, Step } from '../schedule/schedule.ts'
 import { FleetQuiescence } from './fleet-quiescence.ts'
+import { LateCalls } from './late-calls.ts'
 import { LaterStarts } from './later-starts.ts'
 import { OrderedStops } from './ordered-stops.ts'
 import { OwnEnds } from './own-ends.ts'
@@ -31,6 +32,7 @@ export class Quiescence {
   readonly #stops: OrderedStops
   readonly #ends: OwnEnds
   readonly #starts: LaterStarts
+  readonly #calls: LateCalls
   readonly #schedule: Schedule
 
   constructor(schedule: Schedule) {
@@ -40,6 +42,7 @@ export class Quiescence {
     this.#stops = new OrderedStops(schedule.tuning)
     this.#ends = new OwnEnds(schedule)
     this.#starts = new LaterStarts(schedule)
+    this.#calls = new LateCalls(schedule)
     for (const { id, spare } of schedule.topology.machines) {
       this.#bootNotGood.add(id)
       this.#neverBooted.add(id)
@@ -53,6 +56,7 @@ export class Quiescence {
     this.#stops.see(event)
     this.#ends.see(event)
     this.#starts.see(event)
+    this.#calls.see(event)
     switch (event.kind) {
       case 'machine.on':
         this.#lost.delete(event.machine)
@@ -123,6 +127,11 @@ export class Quiescence {
     if (!this.well || !this.#none(this.#wanted) || !this.#none(this.#updates.pending)) return false
     for (const holders of this.#holders.values()) if (!this.#none(holders)) return false
     return this.#fleet.isQuiet(this.#lost)
+  }
+
+  /** Until this time a call that a fault held up is still on its way. */
+  get healedAt(): number {
+    return this.#calls.lastDueAt
   }
 
   /** Before this time it cannot be told from a quiet cluster that it has ignored an order. */

@@ -106,7 +106,8 @@ export const lockGoals: readonly Goal[] = [
       explanations(view).find(
         ({ version, attempt }) =>
           attempt?.begun.operation === 'acquire' &&
-          attempt.ended === undefined &&
+          (attempt.ended === undefined ||
+            (attempt.ended.outcome === 'unknown' && attempt.ended.at < version.event.at)) &&
           version.added.includes(attempt.begun.by) &&
           view.versions
             .get(version.group)
