@@ -47,6 +47,18 @@ test('every kind of order is given, another file and each mishap too', () => {
   expect(new Set(steps.flatMap((step) => ('file' in step ? [step.file] : []))).size).toBe(2)
 })
 
+test('writes are made late, and a machine loses reads only while it reboots', () => {
+  const days = schedules([START]).map((opening) => asCalmDay(opening, false).steps)
+  expect(days.flat().some((step) => 'lateMs' in step)).toBe(true)
+  const deaf = days.flatMap((steps) =>
+    steps.flatMap((step, index) =>
+      'calls' in step && step.calls === 'reads' ? [{ step, next: steps[index + 1] }] : [],
+    ),
+  )
+  expect(deaf.length).toBeGreaterThan(5)
+  for (const { step, next } of deaf) expect(next).toEqual({ when: step.when, do: 'ask-reboot', machine: step.machine })
+})
+
 test('the fleet comes to rest between them, after a mishap too, so that most are judged by themselves', () => {
   const troubled = ordered.filter(({ steps }) => steps.filter(isFault).length >= 8).slice(0, 3)
   expect(troubled).toHaveLength(3)

@@ -102,6 +102,7 @@ class Operator {
     if (unit === undefined || machine === undefined) return []
     const order = (this.#below(5) === 0 ? this.#aboutMachine(machine) : undefined) ?? this.#aboutUnit(unit, machine)
     if (this.#below(2) === 0) return [order]
+    if (order.do === 'ask-reboot') return [...this.#hardOfHearing(machine), order]
     // who hears nothing for a while learns the outcome of both, and not the way there
     const other = this.#nextUnit()
     return [...this.#mishap(machine), order, ...(other && other !== unit ? [this.#aboutUnit(other, machine)] : [])]
@@ -132,6 +133,14 @@ class Operator {
     ])
   }
 
+  /** A machine that reboots has to find out by itself when all is well again, and does so over a lossy link. */
+  #hardOfHearing(machine: string): readonly Operation[] {
+    const { topology, tuning } = this.#schedule
+    if (membersOf(topology).length === 0) return []
+    const forMs = tuning.bootMs + tuning.goodAfterMs + 2 * tuning.callTimeoutMs
+    return [{ do: 'lose-answer', machine, calls: 'reads', applied: false, oneIn: 2, forMs }]
+  }
+
   /** The same for each machine but the one that takes the order: nobody knows yet which of them will have to act. No session ends by it. */
   #mishap(through: string): readonly Operation[] {
     const { topology, tuning } = this.#schedule
@@ -143,6 +152,7 @@ class Operator {
       { ...lost, applied: false, refused: true },
       { ...lost, applied: this.#below(2) === 0, count: 1 + this.#below(2) },
       { ...lost, applied: false, oneIn: 2 },
+      { ...lost, applied: true, lateMs: 1 + this.#below(2 * tuning.callTimeoutMs), count: 1 + this.#below(2) },
     ] as const)
     const others = firstFleetOf(topology).filter((id) => id !== through)
     return kind === undefined ? [] : others.slice(0, FEW_MACHINES).map((machine) => ({ ...kind, machine }))
