@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals'
 import { QUICK } from '../machine/tuning.ts'
 import { cluster } from './arbitrary.ts'
 import { fleetTimes } from './fleet-arbitrary.ts'
-import { changedWhileHeldUp, rebootedWhileHeldUp, takenBackAtOnce } from './held-up-arbitrary.ts'
+import { changedWhileHeldUp, outlivesItsBoot, rebootedWhileHeldUp, takenBackAtOnce } from './held-up-arbitrary.ts'
 import type { Schedule } from './schedule.ts'
 
 const { machines } = cluster({ both: 3 })
@@ -53,6 +53,17 @@ test('a machine gives its slot back late, and others of its group reboot meanwhi
   }
   expect(asks).toEqual(new Set(['ask-reboot', 'operator-reboot']))
   expect(rebootedWhileHeldUp({ ...schedule, topology: { machines: machines.slice(0, 1) } }, 1)).toEqual([])
+})
+
+test.each([
+  ['etcd-lock', 'writes'],
+  ['fleetlock', 'requests'],
+] as const)('what a machine with the strategy %s asks for the lock is made in its next boot', (strategy, calls) => {
+  const topology = { machines: machines.map((spec) => ({ ...spec, group: 'all', strategy })) }
+  const [held, ...others] = outlivesItsBoot({ ...schedule, topology }, 1)
+  expect(held).toMatchObject({ do: 'lose-answer', calls, applied: true })
+  expect(held && 'lateMs' in held && held.lateMs).toBeGreaterThan(QUICK.bootMs + QUICK.goodAfterMs)
+  expect(others.map((step) => step.do)).toEqual(['ask-reboot', 'power-cut'])
 })
 
 test('all times are whole milliseconds, also where a call may take an odd number of them', () => {

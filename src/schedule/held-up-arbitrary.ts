@@ -3,7 +3,7 @@
 
 import { reboots } from '../actions/ask-reboot.ts'
 import { LEAST_DELAY_MS } from '../faults/slowed.ts'
-import { firstFleetOf, membersOf } from '../machine/topology.ts'
+import { firstFleetOf, type MachineSpec, membersOf } from '../machine/topology.ts'
 import { numbersFrom, pickingBy } from './chance.ts'
 import { FEW_MACHINES } from './few-machines.ts'
 import type { Schedule, Step } from './schedule.ts'
@@ -78,6 +78,9 @@ export function takenBackAtOnce(
   ]
 }
 
+/** The calls by which a machine takes a slot and gives it back. */
+const lockCallsOf = ({ strategy }: MachineSpec) => (strategy === 'fleetlock' ? 'requests' : 'writes')
+
 /**
  * A machine that has rebooted gives its lock back, which is held up; it is to reboot again at once, and then another machine of its
  * group is.
@@ -92,7 +95,7 @@ export function rebootedWhileHeldUp({ topology, tuning }: Schedule, chance: numb
   )
   const spec = able[below(able.length)]
   if (spec === undefined || membersOf(topology).length === 0) return []
-  const { id: machine, group, strategy } = spec
+  const { id: machine, group } = spec
   const others = able.filter((other) => other.group === group && other !== spec)
   const other = others[below(others.length)]
   const { callTimeoutMs, goodAfterMs } = tuning
@@ -102,7 +105,7 @@ export function rebootedWhileHeldUp({ topology, tuning }: Schedule, chance: numb
     { when: { at: 0 }, do: 'ask-reboot', machine },
     {
       when: { on: 'boot.started', machine, plusMs: below(goodAfterMs) },
-      ...{ do: 'lose-answer', machine, calls: strategy === 'fleetlock' ? 'requests' : 'writes', applied: true },
+      ...{ do: 'lose-answer', machine, calls: lockCallsOf(spec), applied: true },
       ...{ lateMs: 1 + below(Math.ceil(callTimeoutMs / 2)), count: 1, forMs: 2 * goodAfterMs },
     },
     { when: back(laterMs), do: below(2) === 0 ? 'ask-reboot' : 'operator-reboot', machine },
@@ -111,7 +114,7 @@ export function rebootedWhileHeldUp({ topology, tuning }: Schedule, chance: numb
 }
 
 /**
- * A machine loses power while its writes are held up, and they are made when it is back and knows nothing of them: it has asked for
+ * A machine loses power while its calls are held up, and they are made when it is back and knows nothing of them: it has asked for
  * the lock, or for whatever else it was at.
  * @param chance as above
  */
@@ -126,7 +129,7 @@ export function outlivesItsBoot({ topology, tuning }: Schedule, chance: number):
   const [at, forMs] = [below(2 * callTimeoutMs), Math.ceil(callTimeoutMs / 10)]
   const lateMs = 2 * forMs + bootMs + goodAfterMs + below(2 * callTimeoutMs)
   return [
-    { when: { at }, do: 'lose-answer', machine, calls: 'writes', applied: true, lateMs, forMs },
+    { when: { at }, do: 'lose-answer', machine, calls: lockCallsOf(spec), applied: true, lateMs, forMs },
     { when: { at }, do: 'ask-reboot', machine },
     { when: { at: at + forMs - 1 }, do: 'power-cut', machine, forMs },
   ]
