@@ -4,12 +4,12 @@
 // Source: what `docker` 20.10 does.
 
 import type { Exit } from '../../../fleet/manager/processes.ts'
+import { FlagRefused, FlagsInvalid } from '../../docker-flags.ts'
 import { exited, type Order, type Place, type Running, type Watcher } from '../programs/running.ts'
 import { isPrinted, isVariable, nameIn } from '../programs/unknown.ts'
 import type { Container } from './container.ts'
 import { COMMANDS } from './commands.ts'
 import type { Engine } from './engine.ts'
-import { FlagRefused, FlagsInvalid } from './flags.ts'
 
 export interface ClientParts {
   readonly engine: Engine

@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals'
+import { FlagsInvalid } from '../../docker-flags.ts'
 import type { Order } from '../programs/running.ts'
-import { FlagsInvalid } from './flags.ts'
 import { parsePublish } from './publish.ts'
 import { runRequest } from './run-request.ts'
 

@@ -2,9 +2,9 @@
 //
 // Source: docker run --help; github.com/docker/go-connections/nat.
 
+import { FlagsInvalid } from '../../docker-flags.ts'
 import { ANY } from '../programs/ports.ts'
 import { isUnknown } from '../programs/unknown.ts'
-import { FlagsInvalid } from './flags.ts'
 
 export interface Publish {
   readonly address: string

@@ -1,13 +1,13 @@
 // What the commands of `docker` print that only look at the engine: scripts ask so whether a container, an image or a network is there.
 
 import type { UnitName } from '../../../fleet/unit.ts'
+import { FlagsInvalid, type ParsedFlags } from '../../docker-flags.ts'
 import type { Output } from '../programs/running.ts'
 import { isPrinted, nameIn, nameSeenBy } from '../programs/unknown.ts'
 import { commandOf } from './client.ts'
 import type { Container } from './container.ts'
 import type { Engine } from './engine.ts'
 import { filtered, type Row } from './filters.ts'
-import { FlagsInvalid, type ParsedFlags } from './flags.ts'
 import { tagged } from './images.ts'
 import { flagsOf } from './replies.ts'
 

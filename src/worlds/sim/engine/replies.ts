@@ -1,14 +1,15 @@
 // How the commands of `docker` read their arguments, and what they say at their end.
 
+import { FlagsInvalid, OTHER_FLAGS, type ParsedFlags, SHORT } from '../../docker-flags.ts'
 import { isUnknown } from '../programs/unknown.ts'
 import type { DockerClient } from './client.ts'
 import type { Container } from './container.ts'
-import { FlagsInvalid, OTHER_FLAGS, type ParsedFlags, parseFlags, SHORT } from './flags.ts'
+import { checkedFlags } from './flags.ts'
 
 export const SAYS = 'Error response from daemon: '
 
 export const flagsOf = (command: string, args: readonly string[]): ParsedFlags =>
-  parseFlags(args, {
+  checkedFlags(args, {
     ...OTHER_FLAGS,
     short: { ...SHORT[''], ...SHORT[command] },
     stopsAtArgument: command === 'exec',

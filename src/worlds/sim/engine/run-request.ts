@@ -1,9 +1,10 @@
 // What `docker run` and `docker create` ask for.
 
+import { FlagsInvalid, RUN_FLAGS } from '../../docker-flags.ts'
 import type { Order } from '../programs/running.ts'
 import { isUnknown, nameIn } from '../programs/unknown.ts'
 import type { ContainerRequest, RestartPolicy } from './container.ts'
-import { FlagsInvalid, parseFlags, RUN_FLAGS } from './flags.ts'
+import { checkedFlags } from './flags.ts'
 import { parsePublish } from './publish.ts'
 import { imageNamed } from './replies.ts'
 
@@ -22,7 +23,7 @@ const STOP_MS = 10_000
 
 /** @throws FlagsInvalid */
 export function runRequest(args: readonly string[], { environment, unit }: Order): RunRequest {
-  const { on, rest, values } = parseFlags(args, RUN_FLAGS)
+  const { on, rest, values } = checkedFlags(args, RUN_FLAGS)
   const all = (flag: string): readonly string[] => values.get(flag) ?? []
   const last = (flag: string): string | undefined => all(flag).at(-1)
   /** What has to make sense. A name may be any word. */

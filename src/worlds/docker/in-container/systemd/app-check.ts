@@ -46,7 +46,9 @@ export async function checkApp({
   const pids = processesOfUnit(group)
   const commands = pids.map(commandLine)
   const isContainer = commands.some(isEngineClient)
-  const container = isContainer ? containerOf(commands, await runningContainers(), startedAt) : undefined
+  // one that is being detached would be seen to answer only where a check falls into the moment before its command ends
+  const attached = commands.filter((command) => !detaches(command))
+  const container = isContainer ? containerOf(attached, await runningContainers(), startedAt) : undefined
   const spec = specOf(apps, unit, [...commands.flat(), ...(container ? namesOfImage(container.image) : [])])
   const answering = async (): Promise<Answering> => {
     if (spec?.check !== undefined)
@@ -65,10 +67,9 @@ export async function checkApp({
         : listeningOf(pids)
     return byPort(expected, listening) ?? (notified ? { by: 'its word to systemd' } : undefined)
   }
-  const isOwn = container && !commands.some((command) => detaches(command, container))
   return {
     answering: await answering(),
-    container: isOwn ? container : undefined,
+    container,
     reached: () => reachablePorts(container, isContainer ? [] : pids),
   }
 }

@@ -168,15 +168,29 @@ describe('the container of a unit', () => {
     expect(found('/usr/bin/web db')).toBeUndefined()
   })
 
+  test.each([
+    ['is of the same image', 'docker run --name other shop/web', undefined],
+    ['is linked to it', 'docker run --link web --name db pg', 'db'],
+    ['lends it volumes', 'docker run --volumes-from=web --volumes-from web pg', 'db'],
+    ['is named to its app', 'docker -D container run --a-flag-to-come 1 --name db pg --backend web', 'db'],
+    ['is called as its image is', 'docker run db', undefined],
+  ])('is not another one that %s', (_, line, name) => {
+    expect(found(line)).toBe(name)
+  })
+
   test('is on its way from a run or a start on, and is left alone where it is detached', () => {
     const says = (line: string): readonly boolean[] => {
       const command = line.split(' ')
-      return [startsContainer(command), detaches(command, container('web', 'shop/web', 10))]
+      return [startsContainer(command), detaches(command)]
     }
     expect(says('docker run -p 80:8080 shop/web -d')).toEqual([true, false])
     expect(says('docker run --publish=80:8080 -itd shop/web')).toEqual([true, true])
     expect(says('docker run --detach --name web shop/web')).toEqual([true, true])
     expect(says('/usr/bin/docker start -a web')).toEqual([true, false])
+    expect(says('docker run --detach=true shop/web')).toEqual([true, true])
+    expect(says('docker run -uadmin shop/web')).toEqual([true, false])
+    expect(says('docker start web')).toEqual([true, true])
+    expect(says('docker exec web npm start')).toEqual([false, false])
     expect(says('docker compose -p shop up')).toEqual([false, false])
     expect(says('/usr/bin/web run')).toEqual([false, false])
   })
