@@ -32,3 +32,17 @@ test.each(['inactive', 'failed'])('a unit that is %s has not had its turn while 
   unit.hear({ ActiveState: 'activating' })
   expect(unit.shown().started).toBe(true)
 })
+
+test('a service that runs has not been looked at while its processes are not known', () => {
+  const unit = loaded()
+  unit.hear({ ActiveState: 'active', SubState: 'running' })
+  expect(unit.shown().answers).toBe('not-seen')
+  expect(unit.hear({ ControlGroup: '/system.slice/a.service' })).toBe(true)
+  expect(unit.shown().answers).toBeUndefined()
+})
+
+test('a job that has ended leaves nothing to look at', () => {
+  const unit = loaded()
+  unit.hear({ ActiveState: 'active', SubState: 'exited' })
+  expect(unit.shown().answers).toBeUndefined()
+})

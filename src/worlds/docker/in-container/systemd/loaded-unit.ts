@@ -61,9 +61,10 @@ export class LoadedUnit {
     rmSync(join(UNIT_FOLDER, this.name), { force: true })
   }
 
-  /** Takes over properties that systemd reports. Returns whether the state has changed. */
+  /** Takes over properties that systemd reports. Returns whether the state has changed, or its cgroup is now known. */
   hear(properties: Properties): boolean {
     const { LoadState: load, ActiveState: active, SubState: sub, ControlGroup: group, Type: type } = properties
+    const groupBefore = this.group
     if (typeof group === 'string' && group !== '') this.group = group
     if (type !== undefined) this.notifies = type === 'notify'
     const [before, ran] = [this.state, this.#runs]
@@ -74,7 +75,7 @@ export class LoadedUnit {
     }
     if (!ran && this.#runs && !this.starting) this.#startedFrom = this.read // for the sake of another unit
     if (!this.#runs) this.stopping = false
-    return JSON.stringify(this.state) !== JSON.stringify(before)
+    return this.group !== groupBefore || JSON.stringify(this.state) !== JSON.stringify(before)
   }
 
   started(): void {
@@ -102,7 +103,10 @@ export class LoadedUnit {
   }
 
   shown(): ManagedUnit {
-    const { name, file, state, answers } = this
+    const { name, file, state } = this
+    // its cgroup is asked for after systemd has told of its start, and only then can anybody look
+    const isUnseen = this.group === undefined && state.sub === 'running' && name.endsWith('.service')
+    const answers = isUnseen ? 'not-seen' : this.answers
     const alive =
       this.#hasLeftovers || (!this.stopped && !(state.active === 'active' && WITHOUT_PROCESS.has(state.sub)))
     const started = this.starting ? this.#runs && this.read === file : this.#startedFrom === file
