@@ -280,3 +280,15 @@ describe('the fold', () => {
     }
   })
 })
+
+test.each([
+  ['that nobody has looked at yet', { early: true }, false],
+  ['that does not answer yet', { silent: true }, false],
+  ['that has nothing to answer with', {}, true],
+])('a running unit %s: is it quiet?', (_, said, isQuiet) => {
+  const story = running()
+  const shown = { unit: DB, machine: 'm0', load: 'loaded', active: 'active', sub: 'running' } as const
+  const state = encodeUnitState({ ...shown, hash: story.hash(DB), launched: true, ...said })
+  story.txn([`/_coreos.com/fleet/states/${DB}/m0`, state])
+  expect(quiescenceOf(story).isQuiet(new Set())).toBe(isQuiet)
+})

@@ -212,7 +212,7 @@ export class FleetState {
     return this.#shown.all.get(id)?.has(unit) === true
   }
 
-  /** Something runs and does not answer yet. */
+  /** Something runs and does not answer yet, as far as is known. */
   get isSilent(): boolean {
     return this.#records.anySilent
   }

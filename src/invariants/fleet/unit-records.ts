@@ -43,10 +43,12 @@ export class UnitRecords {
     return this.#records.get(machine)?.get(unit)?.state
   }
 
-  /** Whether a machine says of a unit that it runs and does not answer yet. */
+  /** Whether a machine says of a unit that it runs and does not answer yet, or that it has yet to look whether it does. */
   get anySilent(): boolean {
     for (const records of this.#records.values()) {
-      for (const { state } of records.values()) if (state?.silent === true) return true
+      for (const { state } of records.values()) {
+        if (state?.silent === true || (state?.early === true && state.active === 'active')) return true
+      }
     }
     return false
   }
