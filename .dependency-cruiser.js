@@ -122,7 +122,7 @@ const rooms = [
   {
     room: 'reporting',
     code: [
-      ...['history/codec\\.ts', 'schedule/(?:words|schedule|kinds)\\.ts', 'runtime/json\\.ts'],
+      ...['history/codec\\.ts', 'schedule/(?:words|schedule|kinds|shortest)\\.ts', 'runtime/json\\.ts'],
       ...['locksmith/semaphore\\.ts', 'machine/(?:topology|window)\\.ts'],
       ...['updates/version\\.ts', 'updates/server/(?:keys|instance-codec)\\.ts'],
       ...['updates/rollout/(?:catalogue|catalogue-codec|policy)\\.ts', 'updates/omaha/denial\\.ts'],

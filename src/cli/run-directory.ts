@@ -12,6 +12,7 @@ import type { Schedule } from '../schedule/schedule.ts'
 import { claim, writing } from './claim.ts'
 import { reasonOf, replaceFile } from './replace-file.ts'
 import { runId } from './results.ts'
+import { UNDECIDED } from './run-files.ts'
 
 const SCHEDULE = 'schedule.json'
 const HISTORY = 'history.jsonl'
@@ -20,6 +21,12 @@ const HISTORY = 'history.jsonl'
 const FILES: readonly (readonly [string, (result: RunResult) => string | Iterable<string> | undefined])[] = [
   [SCHEDULE, ({ schedule }) => formatSchedule(schedule)],
   ['drawn.json', ({ origin }) => origin?.drawn && formatSchedule(origin.drawn)],
+  // not beside a find, where a hunt around the directory would take it for part of that
+  [
+    UNDECIDED,
+    ({ origin, hunt }) =>
+      origin ? undefined : hunt?.shortestUndecided && formatSchedule(hunt.shortestUndecided.schedule),
+  ],
   [HISTORY, ({ events, ...about }) => historyLines({ header: headerOf(about), events })],
   ...formats
     .toSorted((one, other) => Number(other.id === 'json') - Number(one.id === 'json'))

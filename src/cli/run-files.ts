@@ -21,8 +21,9 @@ export function startsAs(file: string, kind: string): boolean {
   }
 }
 
-/** The schedules in a run's directory: the one that was run, and the one that a hunt had drawn. */
-export const SCHEDULES: readonly string[] = ['schedule.json', 'drawn.json']
+export const UNDECIDED = 'undecided.json'
+/** The schedules in a run's directory: the one that was run, the one that a hunt had drawn, and one that it left undecided. */
+export const SCHEDULES: readonly string[] = ['schedule.json', 'drawn.json', UNDECIDED]
 /** What a run has recorded, and reports are made from. Each says by itself what was played. */
 export const RECORD: ReadonlySet<string> = new Set([...SCHEDULES, 'history.jsonl', 'result.json'])
 const OF_A_CLUSTER = [...RECORD, 'report.html', 'report.md', 'junit.xml', 'summary.txt']

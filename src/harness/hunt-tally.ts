@@ -1,5 +1,8 @@
 // What a hunt has seen so far, in numbers.
 
+import { stillOpen } from '../invariants/waits.ts'
+import type { Schedule } from '../schedule/schedule.ts'
+import { shortestOf } from '../schedule/shortest.ts'
 import { onlyUntried, onlyWaits } from './judge.ts'
 import { Pairs } from './pairs.ts'
 import type { Tried } from './trial.ts'
@@ -12,6 +15,13 @@ export interface Covered {
   readonly situations: number
 }
 
+/** A run that left this promise undecided. */
+export interface Undecided {
+  readonly schedule: Schedule
+  readonly invariant: string
+  readonly why: string
+}
+
 export interface HuntTally {
   readonly runs: number
   readonly ms: number
@@ -20,6 +30,8 @@ export interface HuntTally {
   readonly undecided: number
   /** Undecided runs whose only reason was machines that still waited to reboot at the end. */
   readonly waiting: number
+  /** Of the others. Absent: there is none. */
+  readonly shortestUndecided?: Undecided
   /** For each promise that held, on how many cases it was judged, in all runs together. */
   readonly judged: Readonly<Record<string, number>>
   /** In how many runs each promise was broken. Absent: none was. */
@@ -38,6 +50,7 @@ export class Tally {
   #virtualMs = 0
   #undecided = 0
   #waiting = 0
+  #shortestUndecided: Undecided | undefined
   readonly #judged: Record<string, number> = {}
   readonly #broken: Record<string, number> = {}
   readonly #goals: Record<string, number> = {}
@@ -48,10 +61,14 @@ export class Tally {
     if (pairs) this.#pairs = new Pairs()
   }
 
-  add({ judgement, recording, schedule }: Tried): void {
+  add(tried: Tried): void {
+    const { judgement, recording, schedule } = tried
     this.runs++
     this.#virtualMs += recording.endedAt
-    if (judgement.verdict === 'undecided' && !onlyUntried(judgement)) this.#undecided++
+    if (judgement.verdict === 'undecided' && !onlyUntried(judgement)) {
+      this.#undecided++
+      this.#shortestUndecided = shortestOf([this.#shortestUndecided, undecidedIn(tried)])
+    }
     if (onlyWaits(judgement)) this.#waiting++
     for (const { id, verdict } of judgement.invariants) {
       this.#judged[id] = (this.#judged[id] ?? 0) + (verdict.kind === 'holds' ? (verdict.judged ?? 0) : 0)
@@ -73,6 +90,7 @@ export class Tally {
       virtualMs: this.#virtualMs,
       undecided: this.#undecided,
       waiting: this.#waiting,
+      ...(this.#shortestUndecided && { shortestUndecided: this.#shortestUndecided }),
       judged: { ...this.#judged },
       ...ifAny({ ...this.#broken }),
       goals: { ...this.#goals },
@@ -80,6 +98,15 @@ export class Tally {
       ...(this.#pairs && { pairs: this.#pairs.all }),
     }
   }
+}
+
+/** Undefined: machines only waited. */
+function undecidedIn({ schedule, judgement }: Tried): Undecided | undefined {
+  for (const { id, verdict } of judgement.invariants) {
+    if (verdict.kind !== 'undecided' || verdict.why === stillOpen(judgement.waits)) continue
+    return { schedule, invariant: id, why: verdict.why }
+  }
+  return undefined
 }
 
 const ifAny = (broken: Readonly<Record<string, number>>) => Object.keys(broken).length > 0 && { broken }
@@ -96,8 +123,10 @@ export function together(tallies: Iterable<HuntTally>, ms: number): HuntTally {
     steps: {},
   }
   let covered: Covered | undefined
+  let shortestUndecided: Undecided | undefined
   for (const tally of tallies) {
     covered = tally.covered ?? covered
+    shortestUndecided = shortestOf([shortestUndecided, tally.shortestUndecided])
     sum.runs += tally.runs
     sum.virtualMs += tally.virtualMs
     sum.undecided += tally.undecided
@@ -107,5 +136,12 @@ export function together(tallies: Iterable<HuntTally>, ms: number): HuntTally {
     }
   }
   const { broken, ...others } = counts
-  return { ...sum, ...others, ...ifAny(broken), ms, ...(covered && { covered }) }
+  return {
+    ...sum,
+    ...others,
+    ...ifAny(broken),
+    ms,
+    ...(covered && { covered }),
+    ...(shortestUndecided && { shortestUndecided }),
+  }
 }

@@ -1,6 +1,7 @@
 // What a hunt leaves, and how several hunts become one: the shards of one hunt, ranges of a queue, or any others. Pure, so
 // whoever gathers them may be a command, a worker or a test.
 
+import { shortestOf } from '../schedule/shortest.ts'
 import { leftOpen, NEVER_JUDGED } from './left-open.ts'
 import type { Find, HuntShare, HuntSummary, RunResult } from './result.ts'
 import { joinShares, missingOf } from './shares.ts'
@@ -38,6 +39,7 @@ export function joinHunts(hunts: readonly Hunted[], lost: readonly string[] = []
     return (hunt.missing ?? []).filter((what) => !ofShares.includes(what))
   })
   const broken = counts(counted.map(({ hunt }) => hunt.broken ?? {}))
+  const shortestUndecided = shortestOf(counted.map(({ hunt }) => hunt.shortestUndecided))
   const missing = [...new Set([...lost, ...lostBefore, ...counted.flatMap(failuresIn), ...missingOf(shares)])]
   return {
     runs,
@@ -51,6 +53,7 @@ export function joinHunts(hunts: readonly Hunted[], lost: readonly string[] = []
       violated: [...new Set(runs.flatMap(brokenIn))],
       undecided: sum((hunt) => hunt.undecided),
       waiting: sum((hunt) => hunt.waiting ?? 0),
+      ...(shortestUndecided && { shortestUndecided }),
       judged: counts(counted.map(({ hunt }) => hunt.judged ?? {})),
       ...(Object.keys(broken).length > 0 && { broken }),
       finds: findsOf(runs),

@@ -80,6 +80,7 @@ const hunt = z.object({
   violated: ids,
   undecided: z.number(),
   waiting: z.number().exactOptional(),
+  shortestUndecided: z.object({ schedule: scheduleSchema, invariant: z.string(), why: z.string() }).exactOptional(),
   judged: counts.exactOptional(),
   broken: counts.exactOptional(),
   finds: z.array(find).exactOptional(),

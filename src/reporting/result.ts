@@ -74,6 +74,8 @@ export interface HuntSummary {
   readonly undecided: number
   /** So many of them for nothing but machines that still waited to reboot. Absent where an older version hunted. */
   readonly waiting?: number
+  /** Of the others, with a promise that it left undecided. Absent: there is none, or an older version hunted. */
+  readonly shortestUndecided?: { readonly schedule: Schedule; readonly invariant: string; readonly why: string }
   /** For each promise, on how many cases it was judged in all runs together. Absent where an older version hunted. */
   readonly judged?: Readonly<Record<string, number>>
   /** In how many runs each promise was broken, also those that `--invariant` did not look for. Absent: none was, or nobody counted. */

@@ -5,6 +5,7 @@ import { afterEach, beforeEach, expect, jest, test } from '@jest/globals'
 import { parseResult } from '../../reporting/result-codec.ts'
 import type { RunResult } from '../../reporting/result.ts'
 import { passingSample, violatedSample } from '../../reporting/sample-result.ts'
+import { parseSchedule } from '../../schedule/codec.ts'
 import { UsageError } from '../exit.ts'
 import { writeHunt } from '../hunt-directory.ts'
 import { openDirectory } from '../run-directory.ts'
@@ -55,6 +56,22 @@ test('joins a folder of shards: each bug is a run that can be replayed from ther
   expect(readFileSync(at('merged', second?.folder ?? '', 'summary.txt'), 'utf8')).toContain(second?.folder)
   await shard(1) // a hunt that is written over another leaves none of its finds
   expect(existsSync(at('shards', '1', 'finds'))).toBe(false)
+})
+
+test('the shortest undecided schedule of all shards is named, and lies beside the report', async () => {
+  const sample = passingSample()
+  const undecided = (seed: number) => ({ schedule: { ...sample.schedule, seed }, invariant: 'x', why: `it is ${seed}` })
+  for (const index of [1, 2]) {
+    using directory = openDirectory(at('shards', `${index}`), { startedAt: new Date(0), world: 'sim', called: 'shard' })
+    const sums = { seed: 7, runs: 64, ms: 1, virtualMs: 1, undecided: 1, goals: {}, steps: {}, violated: [] }
+    const shares = [{ seed: 7, options: '', of: 2, done: [index] }]
+    const hunt = { ...sums, shares, shortestUndecided: undecided(10 - index) }
+    await writeHunt(directory, { hunt, runs: [sample] })
+  }
+  expect(await merge('shards')).toBe(0)
+  expect(parseSchedule(readFileSync(at('merged', 'undecided.json'), 'utf8'))).toEqual(undecided(8).schedule)
+  const printed = jest.spyOn(process.stdout, 'write').mock.calls.map(([text]) => String(text))
+  expect(printed.join('')).toMatch(/2 schedules did not settle.*\n +the shortest is undecided.json: x, it is 8\n/)
 })
 
 test('is not green while a shard is missing or broken, and is once it is there', async () => {

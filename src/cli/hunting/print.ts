@@ -8,6 +8,7 @@ import { invariants } from '../../invariants/index.ts'
 import { printableLine } from '../../reporting/printable.ts'
 import type { HuntEnd, RunResult } from '../../reporting/result.ts'
 import { count } from '../../reporting/time-words.ts'
+import { UNDECIDED } from '../run-files.ts'
 import { render } from '../show.ts'
 import { paint, print } from '../terminal.ts'
 import type { HuntJob } from './thread.ts'
@@ -98,11 +99,12 @@ function printHeld({ judgement, hunt }: RunResult, tally: HuntTally, own: OwnPro
   const missed = situations.filter(({ id }) => (tally.goals[id] ?? 0) === 0)
   print(`${paint.dim('met')}      ${met.map(({ id }) => `${id} (${tally.goals[id]})`).join(', ')}`)
   if (missed.length > 0) print(`${paint.yellow('not met')}  ${missed.map(({ id }) => id).join(', ')}`)
-  const { undecided, waiting } = tally
+  const { undecided, waiting, shortestUndecided: one } = tally
   if (undecided > waiting)
     print(
       `${paint.yellow('undecided')} ${count(undecided - waiting, 'schedule')} did not settle, or said nothing for another reason`,
     )
+  if (one) print(`         the shortest is ${UNDECIDED}: ${one.invariant}, ${printableLine(one.why)}`)
   if (waiting > 0)
     print(`${paint.dim('waiting')}  in ${count(waiting, 'schedule')} machines still waited to reboot at the end`)
 }
