@@ -1,4 +1,5 @@
-// fleet's own client, fleetctl 1.0.0 as CoreOS released it, works a cluster of ours.
+// fleet's own client, fleetctl 1.0.0 as CoreOS released it, works a cluster of ours. It waits two seconds for a unit to be active, so
+// no other trial runs beside it.
 
 import { execFile } from 'node:child_process'
 import { fileURLToPath } from 'node:url'

@@ -1,5 +1,5 @@
 // Units on real containers: the contract of their processes, and a whole trial in which every machine of a small fleet reboots,
-// one hangs and one loses its power.
+// one hangs and one loses its power. That one has a second and a half to be in the registry again, so no other trial runs beside it.
 
 import { expect, test } from '@jest/globals'
 import { runTrial } from '../src/harness/trial.ts'
