@@ -1,9 +1,8 @@
 // What a hunt has seen so far, in numbers.
 
-import { stillOpen } from '../invariants/waits.ts'
 import type { Schedule } from '../schedule/schedule.ts'
 import { shortestOf } from '../schedule/shortest.ts'
-import { onlyUntried, onlyWaits } from './judge.ts'
+import { onlyUntried, onlyWaits, openBesideWaits } from './judge.ts'
 import { Pairs } from './pairs.ts'
 import type { Tried } from './trial.ts'
 
@@ -61,13 +60,13 @@ export class Tally {
     if (pairs) this.#pairs = new Pairs()
   }
 
-  add(tried: Tried): void {
-    const { judgement, recording, schedule } = tried
+  add({ judgement, recording, schedule }: Tried): void {
     this.runs++
     this.#virtualMs += recording.endedAt
     if (judgement.verdict === 'undecided' && !onlyUntried(judgement)) {
       this.#undecided++
-      this.#shortestUndecided = shortestOf([this.#shortestUndecided, undecidedIn(tried)])
+      const open = openBesideWaits(judgement)
+      if (open) this.#shortestUndecided = shortestOf([this.#shortestUndecided, { schedule, ...open }])
     }
     if (onlyWaits(judgement)) this.#waiting++
     for (const { id, verdict } of judgement.invariants) {
@@ -98,15 +97,6 @@ export class Tally {
       ...(this.#pairs && { pairs: this.#pairs.all }),
     }
   }
-}
-
-/** Undefined: machines only waited. */
-function undecidedIn({ schedule, judgement }: Tried): Undecided | undefined {
-  for (const { id, verdict } of judgement.invariants) {
-    if (verdict.kind !== 'undecided' || verdict.why === stillOpen(judgement.waits)) continue
-    return { schedule, invariant: id, why: verdict.why }
-  }
-  return undefined
 }
 
 const ifAny = (broken: Readonly<Record<string, number>>) => Object.keys(broken).length > 0 && { broken }

@@ -75,10 +75,20 @@ function worst(verdicts: readonly InvariantVerdict[]): 'holds' | 'violated' | 'u
   return kinds.includes('violated') ? 'violated' : kinds.includes('undecided') ? 'undecided' : 'holds'
 }
 
+/** The first promise that is undecided for another reason than machines that still wait to reboot. */
+export function openBesideWaits({
+  invariants: judged,
+  waits,
+}: Judgement): { readonly invariant: string; readonly why: string } | undefined {
+  for (const { id, verdict } of judged) {
+    if (verdict.kind === 'undecided' && verdict.why !== stillOpen(waits)) return { invariant: id, why: verdict.why }
+  }
+  return undefined
+}
+
 /** Undecided only because machines still wait to reboot, for their lock or their window. */
-export const onlyWaits = ({ verdict, invariants: judged, waits }: Judgement): boolean =>
-  verdict === 'undecided' &&
-  judged.every((each) => each.verdict.kind !== 'undecided' || each.verdict.why === stillOpen(waits))
+export const onlyWaits = (judgement: Judgement): boolean =>
+  judgement.verdict === 'undecided' && openBesideWaits(judgement) === undefined
 
 /** Undecided only because none of its steps took effect. A hunt draws some schedules like that, and goes on. */
 export const onlyUntried = ({ verdict, invariants: judged }: Judgement): boolean =>
