@@ -9,8 +9,11 @@ import type { Answered } from './action.ts'
 
 const TRIES = 3
 
-/** Tries, and tries again a few times where the answer leaves it open. */
-export function* insist(attempt: () => Program<Attempt>, tuning: Tuning): Program<Answered> {
+/**
+ * Tries, and tries again a few times where the answer leaves it open.
+ * @param already is said where there was nothing to change. That is `ok` too: the judge holds the lock to such an answer.
+ */
+export function* insist(attempt: () => Program<Attempt>, tuning: Tuning, already: string): Program<Answered> {
   let answer = yield* attempt()
   for (let tries = 1; answer.kind === 'unsure' && tries < TRIES; tries++) {
     yield* sleep(tuning.lockBackoffMs)
@@ -18,7 +21,7 @@ export function* insist(attempt: () => Program<Attempt>, tuning: Tuning): Progra
   }
   switch (answer.kind) {
     case 'done':
-      return { outcome: 'ok', detail: `as of revision ${answer.revision}` }
+      return { outcome: 'ok', detail: `${answer.changed ? '' : `${already}, `}as of revision ${answer.revision}` }
     case 'full':
       return { outcome: 'fail', detail: `held by ${answer.holders.join(', ')}` }
     case 'unsure':

@@ -42,7 +42,7 @@ export const setMaxAction: Action<SetMax> = {
   often: true, // few groups can spare a second machine
   refersTo: { group: 'group' },
   simpler: (step) => [1, 2].filter((max) => max < step.max).map((max) => ({ ...step, max })),
-  apply: ({ group, max }, { tuning }) => insist(() => setMax(group, max), tuning),
+  apply: ({ group, max }, { tuning }) => insist(() => setMax(group, max), tuning, `it is ${max} already`),
 }
 
 /** The groups that can spare more than one machine; if there are none, all. */

@@ -15,6 +15,6 @@ export const unlockAction: Action<OnMachine<'unlock'>> = {
   words: ({ machine }) => `operator unlocks ${machine}`,
   apply: ({ machine }, { topology, tuning }) => {
     const group = topology.machines.find((spec) => spec.id === machine)?.group ?? ''
-    return insist(() => unlock(group, machine), tuning)
+    return insist(() => unlock(group, machine), tuning, `nothing to free: ${machine} holds no slot`)
   },
 }

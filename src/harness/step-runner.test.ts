@@ -6,11 +6,14 @@ import type { Step } from '../schedule/schedule.ts'
 import { simWorld } from '../worlds/sim/sim-world.ts'
 import { runTrialNow } from './trial.ts'
 
+function trial(steps: readonly Step[]) {
+  const topology = cluster({ both: 3 })
+  return runTrialNow(simWorld, { seatrial: 'schedule', version: 1, seed: 1, topology, tuning: QUICK, steps }, reference)
+}
+
 /** What became of each step, in order: `applied`, or why it was skipped. */
 function play(...steps: readonly Step[]): readonly string[] {
-  const topology = cluster({ both: 3 })
-  const schedule = { seatrial: 'schedule', version: 1, seed: 1, topology, tuning: QUICK, steps } as const
-  const { recording, judgement } = runTrialNow(simWorld, schedule, reference)
+  const { recording, judgement } = trial(steps)
   expect(judgement.verdict).toBe('holds')
   return steps.map((_, index) => {
     const told = recording.events.find(
@@ -34,6 +37,18 @@ test('one thing is under one fault at a time, and free for the next once that ha
 test('a step whose trigger never comes is skipped, and is not waited for', () => {
   const step: Step = { when: { on: 'reboot.started', plusMs: 0 }, do: 'unlock', machine: 'm0' }
   expect(play(step, hang(0, 'm1'))).toEqual(['its trigger did not come', 'applied'])
+})
+
+test('an unlock says so where there was nothing to free', () => {
+  const steps: Step[] = [
+    { when: { at: 0 }, do: 'ask-reboot', machine: 'm1' },
+    { when: { on: 'lock.granted', plusMs: 0 }, do: 'unlock', machine: 'm0' },
+    { when: { on: 'reboot.started', plusMs: 50 }, do: 'unlock', machine: 'm1' },
+  ]
+  const answers = trial(steps).recording.events.filter((event) => event.kind === 'operator.answered')
+  const said = (step: number) => answers.find((answer) => answer.step === step)?.detail
+  expect(said(2)).toMatch(/^nothing to free: m0 /)
+  expect(said(3)).toMatch(/^as of revision/)
 })
 
 test('a step waits for the first event of its machine, and then for its delay', () => {
