@@ -125,7 +125,7 @@ export const OTHER_FLAGS: FlagSet = {
     memory name network opt password platform signal since subnet tag tail target time timeout type until user username workdir`),
   switches: words(`
     all all-tags attach attachable debug detach details digests disable-content-trust follow force force-rm help interactive internal ipv6
-    latest link no-cache no-prune no-trunc password-stdin privileged pull quiet rm size timestamps tty volumes`),
+    latest link no-cache no-prune no-stdin no-trunc password-stdin privileged pull quiet rm sig-proxy size timestamps tty volumes`),
   short: {},
 }
 

@@ -48,8 +48,9 @@ function subjectOf(command: CommandLine): Subject {
   if (!isEngineClient(command)) return {}
   const at = command.findIndex((word) => VERBS.has(word))
   const [verb, args] = [command[at], command.slice(at + 1)]
+  if (verb === undefined) return {}
   try {
-    return verb === 'run' ? ofRun(args) : verb === 'start' ? ofStart(args) : { names: command.slice(1) }
+    return verb === 'run' ? ofRun(args) : ofOther(verb, args)
   } catch (error) {
     if (error instanceof FlagsInvalid) return {} // the client refuses them too
     throw error
@@ -62,8 +63,10 @@ function ofRun(args: CommandLine): Subject {
   return { ...(names ? { names } : { image: rest[0] }), starts: true, detaches: on.has('detach') }
 }
 
-function ofStart(args: CommandLine): Subject {
-  const { on, rest } = parseFlags(args, withNewer({ ...OTHER_FLAGS, short: { ...SHORT['start'] } }))
+function ofOther(verb: string, args: CommandLine): Subject {
+  const stopsAtArgument = verb === 'exec' // the rest is its command
+  const { on, rest } = parseFlags(args, withNewer({ ...OTHER_FLAGS, short: { ...SHORT[verb] }, stopsAtArgument }))
+  if (verb !== 'start') return { names: stopsAtArgument ? rest.slice(0, 1) : rest }
   return { names: rest, starts: true, detaches: !on.has('attach') && !on.has('interactive') }
 }
 

@@ -174,6 +174,10 @@ describe('the container of a unit', () => {
     ['lends it volumes', 'docker run --volumes-from=web --volumes-from web pg', 'db'],
     ['is named to its app', 'docker -D container run --a-flag-to-come 1 --name db pg --backend web', 'db'],
     ['is called as its image is', 'docker run db', undefined],
+    ['is named to the command that it runs', 'docker exec -it -u web db backup --to web', 'db'],
+    ['is called as a value is', 'docker logs -f --since web db', 'db'],
+    ['is called as the keys are', 'docker attach --no-stdin --detach-keys web --sig-proxy db', 'db'],
+    ['is only looked at', 'docker events --filter container web', undefined],
   ])('is not another one that %s', (_, line, name) => {
     expect(found(line)).toBe(name)
   })
