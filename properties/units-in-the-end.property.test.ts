@@ -7,9 +7,13 @@ import { parseSchedule } from '../src/schedule/codec.ts'
 import { simWorld } from '../src/worlds/sim/sim-world.ts'
 
 /** `holds`, or why the run is undecided. */
-function said(steps: readonly object[], machines = 1): string {
+function said(steps: readonly object[], machines = 1, image?: string): string {
   const groups = { etcd: { machines: 1, channel: false }, app: { machines, channel: false, units: {} } }
-  const schedule = parseSchedule(JSON.stringify({ seatrial: 'cluster', version: 1, groups, steps }))
+  const written = parseSchedule(JSON.stringify({ seatrial: 'cluster', version: 1, groups, steps }))
+  const schedule = {
+    ...written,
+    topology: { machines: written.topology.machines.map((spec) => ({ ...spec, ...(image && { image }) })) },
+  }
   const { verdict, invariants } = runTrialNow(simWorld, schedule, reference).judgement
   const steady = invariants.find(({ id }) => id === 'steady-state')?.verdict
   return steady?.kind === 'undecided' ? steady.why : verdict
@@ -36,6 +40,12 @@ const SIDEKICK = start(
   'After=web.service',
 )
 const TIMER = brought('start-unit', 'job.timer', ['[Timer]', 'OnActiveSec=1', '[X-Fleet]', 'MachineOf=job.service'])
+const SOCKET = brought('start-unit', 'web.socket', [
+  '[Socket]',
+  'ListenStream=90',
+  '[X-Fleet]',
+  'MachineOf=web.service',
+])
 const WAIT = { when: { at: 60_000 }, do: 'wait' }
 
 test.each<[string, readonly object[], RegExp]>([
@@ -93,7 +103,18 @@ test.each<[string, readonly object[], RegExp]>([
     [load('job.service', 'Type=oneshot', 'ExecStart=/bin/false'), TIMER, WAIT],
     /^job.timer starts job.service, which failed/,
   ],
+  [
+    'a socket that comes after its service',
+    [start('web.service', APP), SOCKET],
+    /^web.socket .* web.service runs already/,
+  ],
 ])('%s is no pass', (_, steps, why) => expect(said(steps)).toMatch(why))
+
+test('nor is a timer without its service, unless an image of their own may bring that', () => {
+  const lone = brought('start-unit', 'job.timer', ['[Timer]', 'OnActiveSec=1h'])
+  expect(said([lone])).toMatch(/^job.timer has nothing to start on app-1/)
+  expect(said([lone], 1, 'mine')).toBe('holds')
+})
 
 test('nor is a global unit that one machine cannot start', () => {
   const needs = start(
@@ -180,4 +201,6 @@ test.each<[string, readonly object[]]>([
     [start('job.service', 'Type=oneshot', 'ExecStart=/bin/false', 'SuccessExitStatus=1')],
   ],
   ['a job of a timer that is no oneshot', [start('job.service', 'ExecStart=/usr/bin/sleep 1'), TIMER, WAIT]],
+  ['a socket that its service requires', [start('web.service', APP, '[Unit]', 'Requires=web.socket'), SOCKET]],
+  ['a socket whose service is only loaded', [load('web.service', APP), SOCKET]],
 ])('%s passes', (_, steps) => expect(said(steps)).toBe('holds'))

@@ -6,6 +6,7 @@ import type { ManagedUnit, SystemdState } from './manager.ts'
 import { notFound } from './read/not-found.ts'
 import { areMet } from './read/conditions.ts'
 import { type Definition, definitionOf, type ReadOn, type Unusable } from './read/definition.ts'
+import { isOnEveryMachine } from './read/machine-units.ts'
 import type { ReadFile } from './read/read-file.ts'
 import type { Relations } from './read/relations.ts'
 import { PlainUnit } from './run/plain-unit.ts'
@@ -14,7 +15,17 @@ import { TriggerUnit } from './run/trigger-unit.ts'
 import { pathTrigger, timerTrigger } from './run/triggers.ts'
 import type { RunContext, UnitRun } from './run/unit-run.ts'
 
-type Around = Omit<RunContext<never>, 'name' | 'definition'>
+interface Around extends Omit<RunContext<never>, 'name' | 'definition'> {
+  /** Another unit of the machine; undefined: it is not there. */
+  readonly other: (name: UnitName) => LoadedUnit | undefined
+  /** See ManagerConfig. */
+  readonly hasOwnUnits: boolean
+}
+
+interface Refusal {
+  readonly result: 'assert' | 'failed'
+  readonly says: string
+}
 
 const CALLED_OFF = { calledOff: true } as const
 
@@ -45,6 +56,12 @@ export class LoadedUnit {
     return this.#read && 'relations' in this.#read ? this.#read.relations : undefined
   }
 
+  /** It runs, or is about to. */
+  get isUp(): boolean {
+    const { starting, active } = this.run
+    return starting || (active !== 'inactive' && active !== 'failed')
+  }
+
   /** Reads the file again, if there is another one. */
   read(on: ReadOn): void {
     if (this.#readFrom === this.file) return
@@ -60,21 +77,36 @@ export class LoadedUnit {
     return `Unit ${this.name} has a bad unit file setting: ${this.#read.reason}.`
   }
 
-  /** False: an assertion of it does not hold. */
+  /** False: it was refused. */
   *start(): Program<boolean> {
     yield* this.setCalledOff(false)
     const isFirst = this.#startedFrom !== this.file
     this.#startedFrom = this.file
-    const { conditions = [], asserts = [] } = this.#definition ?? {}
-    if (!areMet(conditions, this.#around.files)) {
+    if (!areMet(this.#definition?.conditions ?? [], this.#around.files)) {
       if (isFirst) yield* this.#around.changed()
-    } else if (areMet(asserts, this.#around.files)) {
-      yield* this.run.start()
-    } else {
-      yield* this.failed('assert', 'an assertion in its file does not hold')
-      return false
+      return true
     }
-    return true
+    const refusal = this.#refusal()
+    yield* refusal ? this.failed(refusal.result, refusal.says) : this.run.start()
+    return refusal === undefined
+  }
+
+  /** Source: src/core/unit.c, unit_start and unit_test_trigger_loaded; src/core/socket.c, socket_start. */
+  #refusal(): Refusal | undefined {
+    const { asserts = [], starts } = this.#definition ?? {}
+    if (!areMet(asserts, this.#around.files))
+      return { result: 'assert', says: 'an assertion in its file does not hold' }
+    if (starts === undefined || isOnEveryMachine(starts) || !this.run.atRest) return undefined
+    const service = this.#around.other(starts)
+    if (service === undefined && this.#around.hasOwnUnits) return undefined
+    if (service === undefined || service.#load() !== 'loaded') {
+      return { result: 'failed', says: `it was refused: ${starts}, which it is there to start, is not loaded` }
+    }
+    if (!this.name.endsWith('.socket') || !service.isUp || service.run.sub === 'auto-restart') return undefined
+    return {
+      result: 'failed',
+      says: `it was refused: ${starts} runs already (Requires=${this.name} there starts the socket first)`,
+    }
   }
 
   /** A start of it waits for other units. Until that begins it is not one that has run and ended, whatever it did before. */

@@ -86,6 +86,8 @@ export interface ManagerConfig {
   /** Whose units these are, for the record. */
   readonly machine: MachineId
   readonly files: MachineFiles
+  /** Its image is somebody's own, and may bring any unit. */
+  readonly hasOwnUnits?: boolean
 }
 
 /** A world opens it: its machines have their files already, and a real one has a systemd. */

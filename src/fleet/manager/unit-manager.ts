@@ -156,16 +156,17 @@ class Manager implements RunningManager {
   }
 
   #fresh(name: UnitName, file: ReadFile): LoadedUnit {
-    const { files, machine } = this.#config
+    const { files, machine, hasOwnUnits = false } = this.#config
     const unit: LoadedUnit = new LoadedUnit(name, file, {
-      ...{ files, booted: this.#booted },
+      ...{ files, hasOwnUnits, booted: this.#booted },
       allowedUntil: () => this.#deadlines.until(name),
       changed: () => this.#changed(),
       rested: () => this.#rested(unit),
       failed: (result, says) => recorded({ kind: 'unit.failed', machine, unit: name, result, says }),
       trigger: (other) => this.#trigger(other),
       isNamed: () => this.#jobs.isNamed(name),
-      isUp: (other) => isUp(this.#ordered(other)),
+      isUp: (other) => this.#ordered(other)?.isUp === true,
+      other: (other) => this.#ordered(other) ?? this.#units.get(other),
       subscribe: (mailbox) => void this.subscribe(mailbox),
     })
     return unit
@@ -206,9 +207,6 @@ class Manager implements RunningManager {
     if ((yield* now()) < this.#deadlines.until(name)) yield* this.#jobs.start(name)
   }
 }
-
-const isUp = (unit: LoadedUnit | undefined): boolean =>
-  unit !== undefined && (unit.run.starting || (unit.run.active !== 'inactive' && unit.run.active !== 'failed'))
 
 function* recorded(fact: ServiceFact): Program<void> {
   yield* record(fact)

@@ -11,8 +11,7 @@ import { registryOf } from './registry-history.ts'
 import { whyNotRun } from './why-not-run.ts'
 
 /**
- * Its service is on another machine, or nowhere. systemd refuses to start it and it stays inactive; the simulation lets it wait, for
- * nothing. Source: systemd, unit_test_trigger_loaded and socket_start.
+ * Its service is on another machine, or nowhere: systemd has refused to start it, or it waits for nothing since that has left.
  * @returns the half of a sentence that follows its name; undefined: it has its service, or needs none
  */
 export function loneTrigger(view: View, unit: Unit): string | undefined {

@@ -191,7 +191,11 @@ export class SimMachine {
     if (!this.#parts) this.#releaseStarted()
     const hasStore = members.length > 0
     const openUnits: OpenManager = (config) =>
-      openUnitManager({ ...config, files: simulatedFiles(this.spec.id, number) })
+      openUnitManager({
+        ...config,
+        files: simulatedFiles(this.spec.id, number),
+        hasOwnUnits: this.spec.image !== undefined,
+      })
     const isAtRisk = () => this.#losses.inForce()?.how.calls === 'requests'
     const nextReport = (madeAt: number) => this.#context.slotWrites.nextReport(madeAt, tuning.reconcileMs, isAtRisk)
     const bootContext = { spec: this.spec, tuning, boot: number, startsAt, hasStore, openUnits, nextReport }

@@ -4,12 +4,12 @@ import type { UnitName } from '../../unit.ts'
 import type { MachineFiles } from '../manager.ts'
 import { BadSetting } from './command-line.ts'
 import { type Condition, readConditions } from './conditions.ts'
-import { readPath, readPlain, type WatchedPath } from './other-types.ts'
+import { readPath, readPlain, triggered, type WatchedPath } from './other-types.ts'
 import type { ReadFile } from './read-file.ts'
 import { readRelations, type Relations } from './relations.ts'
 import { readService, type Service, type ServiceDefaults } from './service.ts'
 import { Settings } from './settings.ts'
-import { specifiersOf } from './specifiers.ts'
+import { type Expand, specifiersOf } from './specifiers.ts'
 import { readTimer, type Timer } from './timer.ts'
 
 export type Body =
@@ -23,6 +23,8 @@ export type Definition = Body & {
   readonly hash: string
   /** Absent: it has no relation to other units. */
   readonly relations?: Relations | undefined
+  /** The unit that a timer, a path or a socket is there to start. Absent: it needs none. */
+  readonly starts?: UnitName | undefined
   readonly conditions: readonly Condition[]
   readonly asserts: readonly Condition[]
 }
@@ -51,9 +53,10 @@ export function definitionOf(
   const expand = specifiersOf(unit, on.files)
   try {
     const body = bodyOf(unit, settings, expand, on.defaults)
-    const relations = readRelations(unit, settings, expand, startedBy(body))
+    const starts = startedBy(unit, body, settings, expand)
+    const relations = readRelations(unit, settings, expand, starts)
     const conditions = readConditions(settings, expand, 'Condition')
-    return { ...body, hash, relations, conditions, asserts: readConditions(settings, expand, 'Assert') }
+    return { ...body, hash, relations, starts, conditions, asserts: readConditions(settings, expand, 'Assert') }
   } catch (error) {
     if (!(error instanceof BadSetting)) throw error
     return { kind: 'bad-setting', reason: error.message }
@@ -61,18 +64,15 @@ export function definitionOf(
 }
 
 /** The unit that it starts, which is then known to be later than it. */
-function startedBy(body: Body): UnitName | undefined {
+function startedBy(unit: UnitName, body: Body, settings: Settings, expand: Expand): UnitName | undefined {
   if (body.kind === 'timer') return body.timer.unit
-  return body.kind === 'path' ? body.path.unit : undefined
+  if (body.kind === 'path') return body.path.unit
+  if (!unit.endsWith('.socket') || settings.flag('Socket', 'Accept') === true) return undefined
+  return triggered(unit, settings.last('Socket', ['Service'], expand))
 }
 
 /** @throws BadSetting */
-function bodyOf(
-  unit: UnitName,
-  settings: Settings,
-  expand: ReturnType<typeof specifiersOf>,
-  defaults: ServiceDefaults,
-): Body {
+function bodyOf(unit: UnitName, settings: Settings, expand: Expand, defaults: ServiceDefaults): Body {
   const type = unit.slice(unit.lastIndexOf('.') + 1)
   if (type === 'service') return { kind: 'service', service: readService(settings, expand, defaults) }
   if (type === 'timer') return { kind: 'timer', timer: readTimer(unit, settings, expand) }

@@ -5,6 +5,9 @@ import { BRIEFLY, promise, service, SLEEPS, unit, type UnitMachine } from './ben
 
 const timer = (...lines: readonly string[]): string => ['[Timer]', 'AccuracySec=1ms', ...lines, ''].join('\n')
 
+const socket = (name: string, ...lines: readonly string[]): string =>
+  ['[Socket]', `ListenStream=/run/${name}`, ...lines, ''].join('\n')
+
 export function otherTypePromises(machine: () => UnitMachine): void {
   promise('a timer starts the service of its name, once or again and again', machine, async (on) => {
     const [once, timerOnce] = [on.name('once.service'), on.name('once.timer')]
@@ -45,16 +48,69 @@ export function otherTypePromises(machine: () => UnitMachine): void {
   })
 
   promise('a socket listens, and a path waits', machine, async (on) => {
-    const [a, socket, path] = [on.name('a.service'), on.name('a.socket'), on.name('a.path')]
+    const [a, listens, path] = [on.name('a.service'), on.name('a.socket'), on.name('a.path')]
     await on.put({
       [a]: service(SLEEPS),
-      [socket]: `[Socket]\nListenStream=/run/${socket}\n`,
+      [listens]: socket(listens),
       [path]: `[Path]\nPathExists=/run/${on.name('none')}\n`,
     })
-    for (const name of [socket, path]) await on.start(name)
-    await on.reaches(socket, 'active/listening')
+    for (const name of [listens, path]) await on.start(name)
+    await on.reaches(listens, 'active/listening')
     await on.reaches(path, 'active/waiting')
     expect(on.shown(a)).toBe('inactive/dead')
+  })
+
+  promise('a timer, a path or a socket is refused without its service, and who requires it', machine, async (on) => {
+    const [bad, needs, accepts] = [on.name('bad.service'), on.name('needs.service'), on.name('accepts.socket')]
+    const lone = {
+      [on.name('a.timer')]: timer('OnActiveSec=1h'),
+      [on.name('bad.timer')]: timer('OnActiveSec=1h'),
+      [on.name('a.path')]: `[Path]\nPathExists=/run/${on.name('none')}\n`,
+      [on.name('a.socket')]: socket(on.name('a.socket')),
+    }
+    const required = on.name('required.socket')
+    await on.put({
+      ...lone,
+      [bad]: service('Type=simple'),
+      [required]: socket(required),
+      [needs]: unit([`Requires=${required}`, `After=${required}`], SLEEPS),
+      [accepts]: socket(accepts, 'Accept=yes'),
+    })
+    for (const name of [...Object.keys(lone), needs]) {
+      expect((await on.start(name)).kind).toBe('ok')
+      await on.until('it is to be tried', () => on.unit(name)?.started === true)
+      expect(on.shown(name)).toBe('inactive/dead')
+      expect(await on.results(name)).toEqual([name === needs ? 'dependency' : 'failed'])
+    }
+    await on.start(accepts)
+    await on.reaches(accepts, 'active/listening')
+  })
+
+  promise('a socket is refused while its service runs, and a timer is not', machine, async (on) => {
+    const [a, late, beside] = [on.name('a.service'), on.name('a.socket'), on.name('a.timer')]
+    await on.put({ [a]: service(SLEEPS), [late]: socket(late), [beside]: timer('OnActiveSec=1h') })
+    await on.start(a)
+    await on.reaches(a, 'active/running')
+    for (const name of [late, beside]) await on.start(name)
+    await on.until('it is to be tried', () => on.unit(late)?.started === true)
+    expect([on.shown(late), await on.results(late)]).toEqual(['inactive/dead', ['failed']])
+    await on.until('the timer is to start', () => on.unit(beside)?.state.active === 'active')
+    await on.stop(a)
+    await on.reaches(a, 'inactive/dead')
+    await on.start(late)
+    await on.reaches(late, 'active/listening')
+    await on.start(a)
+    await on.reaches(a, 'active/running')
+    await on.start(late) // it listens already
+    expect(await on.results(late)).toEqual(['failed'])
+  })
+
+  promise('a socket that its service requires comes before it, though no file says so', machine, async (on) => {
+    const [a, first] = [on.name('a.service'), on.name('a.socket')]
+    await on.put({ [a]: unit([`Requires=${first}`], SLEEPS), [first]: socket(first) })
+    await on.start(a)
+    await on.reaches(a, 'active/running')
+    expect([on.unit(first)?.state.active, await on.results(first)]).toEqual(['active', []])
   })
 
   promise('a target is active once it was started, and runs nothing', machine, async (on) => {

@@ -18,6 +18,8 @@ const NOT_BEGUN: ReadonlyMap<string, string> = new Map([
   ['assert', 'an assertion in its file does not hold'],
 ])
 
+const REFUSED = 'it was refused: the service that it is there to start is missing, or runs already'
+
 /** By the second its `ExecCondition=` has had the start passed over. */
 const NO_FAILURES: ReadonlySet<string> = new Set(['success', 'exec-condition'])
 
@@ -40,8 +42,13 @@ export class Failures {
 
   jobEnded(unit: UnitName, result: string): void {
     const { machine, say } = this.#options
-    const says = NOT_BEGUN.get(result)
+    const says = result === 'failed' && this.#isRefused(unit) ? REFUSED : NOT_BEGUN.get(result)
     if (says !== undefined) say({ kind: 'unit.failed', machine, unit, result, says }, Date.now())
+  }
+
+  /** A unit that starts a service may be refused for that one's sake: then only its job fails, and its own result stays as it is. */
+  #isRefused(unit: UnitName): boolean {
+    return /\.(?:timer|path|socket)$/.test(unit) && NO_FAILURES.has(this.#results.get(unit) ?? 'success')
   }
 
   async #tell(unit: UnitName, result: string): Promise<void> {
