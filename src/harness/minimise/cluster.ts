@@ -2,7 +2,7 @@
 
 import { reboots } from '../../actions/ask-reboot.ts'
 import { hasFleet, hasUpdates, type MachineSpec, membersOf, type Topology, updatersOf } from '../../machine/topology.ts'
-import { QUICK, QUICK_UPDATES, type Tuning } from '../../machine/tuning.ts'
+import { QUICK, QUICK_UPDATES, REALISTIC, REALISTIC_UPDATES, type Tuning } from '../../machine/tuning.ts'
 import { fleetTimes } from '../../schedule/fleet-arbitrary.ts'
 import { namedBy, notApplicable, renamed } from '../../schedule/kinds.ts'
 import type { Schedule, Step } from '../../schedule/schedule.ts'
@@ -189,7 +189,8 @@ export function plainTuning(search: Search): void {
   const { best } = search
   const quick = quickFor(best.topology)
   const measures = [() => 1, ...PACES]
-  const tunings = [quick, ...withPagesOf(best.tuning, quick), ...withoutPages(best.tuning)]
+  // one that needs production's times seldom needs the longer storm that was drawn with them
+  const tunings = [quick, ...withPagesOf(best.tuning, quick), realisticFor(best.topology), ...withoutPages(best.tuning)]
   tunings.some((tuning) =>
     measures.some((of) =>
       search.try({ ...best, tuning, steps: best.steps.map((step) => scaled(step, of(tuning) / of(best.tuning))) }),
@@ -215,6 +216,11 @@ const PACES: readonly ((tuning: Tuning) => number)[] = [
 
 export function quickFor(topology: Topology): Tuning {
   const times = hasUpdates(topology) ? QUICK_UPDATES : QUICK
+  return hasFleet(topology) ? fleetTimes(times) : times
+}
+
+function realisticFor(topology: Topology): Tuning {
+  const times = hasUpdates(topology) ? REALISTIC_UPDATES : REALISTIC
   return hasFleet(topology) ? fleetTimes(times) : times
 }
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from '@jest/globals'
 import fc from 'fast-check'
 import { membersOf } from '../../machine/topology.ts'
-import { QUICK } from '../../machine/tuning.ts'
+import { QUICK, REALISTIC } from '../../machine/tuning.ts'
 import { cluster, scheduleArbitrary } from '../../schedule/arbitrary.ts'
 import { namedBy } from '../../schedule/kinds.ts'
 import type { Schedule, Step } from '../../schedule/schedule.ts'
@@ -121,6 +121,12 @@ describe('minimise', () => {
       count(candidate, 'hang') === 1 && count(candidate, 'cut') === count(candidate, 'unlock')
     const { schedule: small } = minimise({ ...having, steps }, fails, { keepTopology: false })
     expect(small.steps.map((step) => step.do)).toEqual(['hang'])
+  })
+
+  test('what needs the times of production does not keep the longer storm that was drawn with them', () => {
+    const drawn = { ...alone([]), tuning: { ...REALISTIC, stormMs: REALISTIC.stormMs + 359_000 } }
+    const fails = ({ tuning }: Schedule) => tuning.bootMs === REALISTIC.bootMs
+    expect(minimise(drawn, fails, { keepTopology: false }).schedule.tuning).toEqual(REALISTIC)
   })
 
   test('leaves the topology alone where it is told to', () => {
