@@ -171,6 +171,15 @@ const FLEET: Situations = {
   'units that need others': [5, inFile(/^(?:Requires|BindsTo|Wants)=/m)],
   'commands before and after': [5, inFile(/^(?:ExecStartPre|ExecStartPost|ExecStop|ExecStopPost)=/m)],
   'restarts and time limits': [5, inFile(/^(?:Restart|TimeoutStartSec|TimeoutStopSec)=/m)],
+  'a rolling reboot under replicas that take longer than a boot to answer': [
+    2,
+    ({ steps, tuning }) => {
+      const startsMs = steps.map((step) => Number(/--start-ms (\d+)/.exec(('file' in step && step.file) || '')?.[1]))
+      const slowMs = startsMs.filter((ms) => ms > tuning.bootMs + tuning.goodAfterMs)
+      const asked = steps.filter((step) => step.do === 'ask-reboot' && 'at' in step.when && step.when.at > slowMs[0]!)
+      return slowMs.length > 1 && asked.length > 1
+    },
+  ],
   'timers and sockets': [1, some('start-unit', ({ unit }) => /\.(?:timer|socket)$/.test(unit))],
   'a machine that leaves for good': [4, some('remove-machine')],
   'a machine by its id': [1, inFile(/^MachineID=/m)],

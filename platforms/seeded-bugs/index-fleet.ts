@@ -202,7 +202,7 @@ export const seededFleet: readonly SeededBug[] = [
     platform: goodBeforeItAnswers,
     caughtBy: 'replicas-available',
     seenIn: 'flatcar/flatcar-linux-update-operator #167: nodes went on while databases were still starting',
-    withinRuns: 5_000,
+    withinRuns: 500,
     atMostSteps: 6,
   }),
   ofFleet({

@@ -30,6 +30,17 @@ const app = (instance: number): DrawnUnit => ({
   ),
 })
 
+/** The same, as slow as the story needs it: with a command before its start, as when it pulls its image, or silent at first. */
+export const replica = (instance: number, slowly: 'to start' | 'to answer', ms: number): DrawnUnit => ({
+  name: `my-app@${instance}.service`,
+  text: unitText(
+    slowly === 'to start'
+      ? [`ExecStartPre=/usr/bin/sleep ${ms / 1_000}`, 'TimeoutStartSec=0', `ExecStart=${APP} --port 8080`]
+      : [`ExecStart=${APP} --port 8080 --start-ms ${ms}`],
+    ['Conflicts=my-app@*.service'],
+  ),
+})
+
 const runs = (name: string, ...fleet: readonly string[]): DrawnUnit => ({
   name,
   text: unitText([`ExecStart=${APP}`], fleet),

@@ -19,6 +19,7 @@ import { type Limits, stepsFor, withItsPolicy } from './own-policy.ts'
 import { atPace, edgesOf, pacedFor } from './own-times.ts'
 import { keptClosed } from './regrouped-arbitrary.ts'
 import { asCalmDay, calmOpening, withOrdersOneByOne } from './one-by-one-arbitrary.ts'
+import { asRollingReboot } from './rolling-reboot-arbitrary.ts'
 import { withSameId } from './same-id-arbitrary.ts'
 import { withSmallPages } from './small-pages-arbitrary.ts'
 import type { Schedule, Step } from './schedule.ts'
@@ -104,11 +105,11 @@ function schedulesOf(options: ScheduleOptions): fc.Arbitrary<Schedule> {
   /** @param oneIn of so many clusters one has hours and strategies of its own */
   const clusters = (oneIn: number): fc.Arbitrary<Setting> =>
     topology ? plain : fc.oneof({ weight: oneIn - 1, arbitrary: plain }, { weight: 1, arbitrary: plain.chain(policed) })
-  const seeded = (
-    setting: Setting,
-    drawn: fc.Arbitrary<readonly Step[]>,
-    goOn = withLateChanges,
-  ): fc.Arbitrary<Schedule> =>
+  // it brings units of ours, and nobody has asked for few steps
+  const mayRoll = units === SAMPLE_UNITS && maxSteps === undefined
+  const continued = (schedule: Schedule): Schedule =>
+    (mayRoll && asRollingReboot(schedule)) || withLateChanges(schedule)
+  const seeded = (setting: Setting, drawn: fc.Arbitrary<readonly Step[]>, goOn = continued): fc.Arbitrary<Schedule> =>
     fc.tuple(SEEDS, drawn).map(([seed, steps]) => {
       const schedule = { seatrial: 'schedule' as const, version: 1 as const, seed, ...setting, steps }
       if (topology) {
