@@ -18,9 +18,12 @@ function fleetConfig({ spec, tuning, boot }: MachineContext): FleetConfig | unde
   return { machine: id, host: spec.id, boot, metadata, publicIp: spec.id, engine, callTimeoutMs, tuning: fleet }
 }
 
-/** How long a boot waits for answers. At a quick pace it is less: one app that is broken must not take the whole run. */
-export const answersWithinMs = ({ settleMs, goodAfterMs, callTimeoutMs }: Tuning): number =>
-  Math.min(ANSWERS_WITHIN_MS, Math.max(settleMs / 3, goodAfterMs + callTimeoutMs))
+/**
+ * How long a boot waits for answers. At a quick pace it is less: one app that is broken must not take the whole run. But it is
+ * three reboots at least, or a trial that is left little time to settle would give up on apps that are only slow.
+ */
+export const answersWithinMs = ({ settleMs, bootMs, goodAfterMs, callTimeoutMs }: Tuning): number =>
+  Math.min(ANSWERS_WITHIN_MS, Math.max(settleMs / 3, 3 * (bootMs + goodAfterMs + callTimeoutMs)))
 
 /** The answer of a machine without fleet to a request about units. */
 export const NO_FLEET: Json = { error: 'this machine runs no fleet' }
