@@ -55,13 +55,23 @@ function taken(view: View): Counted {
   return each(windowed, ({ event, calls, through, spec, hours }) => {
     const earlierMs = calls * view.tuning.callTimeoutMs + CLOCK_SLACK_MS
     if (through.some((host) => stoodStill(view, host, event.at - earlierMs, event.at))) return undefined
-    if (mayHaveBeenOpen(view, spec, event.at, earlierMs)) return undefined
+    const lateMs = through.includes(FLEETLOCK_HOST) ? heldUpMs(view, spec.id, event.at, earlierMs) : 0
+    if (mayHaveBeenOpen(view, spec, event.at, earlierMs + lateMs)) return undefined
     return {
       says: `${spec.id} took the lock ${outsideOf(view, spec.id, event.at, hours)}.`,
       at: event.at,
       events: [event.id],
     }
   })
+}
+
+/** For how long a fault may have held up a request of the machine that its server acts on now; 0: none did. */
+function heldUpMs(view: View, machine: MachineId, at: number, earlierMs: number): number {
+  const mostMs = Math.max(0, ...view.expected.lingersMs.values())
+  const heldUp = eventsOf(view, 'answer.lost').find(
+    (lost) => lost.machine === machine && lost.applied && at - mostMs - earlierMs <= lost.at && lost.at <= at,
+  )
+  return heldUp === undefined ? 0 : Math.min(mostMs, at - heldUp.at)
 }
 
 /**
