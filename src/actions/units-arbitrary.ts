@@ -20,26 +20,24 @@ const unitText = (service: readonly string[], fleet: readonly string[]): string 
 
 /**
  * Instances of the talk's template: never two of them on one machine, so that an owner may expect that no reboot takes down more
- * than one. All but the first need longer to answer than a machine to reboot at a quick pace.
+ * than one.
  */
-const app = (instance: number): DrawnUnit => ({
+const instanceWith = (instance: number, ...service: readonly string[]): DrawnUnit => ({
   name: `my-app@${instance}.service`,
-  text: unitText(
-    [`ExecStart=${APP} --port 8080${instance > 1 ? ' --start-ms 1000' : ''}`],
-    ['Conflicts=my-app@*.service'],
-  ),
+  text: unitText(service, ['Conflicts=my-app@*.service']),
 })
 
-/** The same, as slow as the story needs it: with a command before its start, as when it pulls its image, or silent at first. */
-export const replica = (instance: number, slowly: 'to start' | 'to answer', ms: number): DrawnUnit => ({
-  name: `my-app@${instance}.service`,
-  text: unitText(
-    slowly === 'to start'
-      ? [`ExecStartPre=/usr/bin/sleep ${ms / 1_000}`, 'TimeoutStartSec=0', `ExecStart=${APP} --port 8080`]
-      : [`ExecStart=${APP} --port 8080 --start-ms ${ms}`],
-    ['Conflicts=my-app@*.service'],
-  ),
-})
+const SERVES = `ExecStart=${APP} --port 8080`
+
+/** As slow as a story needs it: with a command before its start, as when it pulls its image, or silent at first. */
+export const replica = (instance: number, slowly: 'to start' | 'to answer', ms: number): DrawnUnit =>
+  slowly === 'to start'
+    ? instanceWith(instance, `ExecStartPre=/usr/bin/sleep ${ms / 1_000}`, 'TimeoutStartSec=0', SERVES)
+    : instanceWith(instance, `${SERVES} --start-ms ${ms}`)
+
+/** All but the first need longer to answer than a machine to reboot at a quick pace. */
+const app = (instance: number): DrawnUnit =>
+  instance > 1 ? replica(instance, 'to answer', 1_000) : instanceWith(instance, SERVES)
 
 const runs = (name: string, ...fleet: readonly string[]): DrawnUnit => ({
   name,

@@ -214,13 +214,12 @@ const PACES: readonly ((tuning: Tuning) => number)[] = [
   ({ bootMs, goodAfterMs }) => bootMs + goodAfterMs,
 ]
 
-export function quickFor(topology: Topology): Tuning {
-  const times = hasUpdates(topology) ? QUICK_UPDATES : QUICK
-  return hasFleet(topology) ? fleetTimes(times) : times
-}
+export const quickFor = (topology: Topology): Tuning => timesFor(topology, QUICK, QUICK_UPDATES)
+const realisticFor = (topology: Topology): Tuning => timesFor(topology, REALISTIC, REALISTIC_UPDATES)
 
-function realisticFor(topology: Topology): Tuning {
-  const times = hasUpdates(topology) ? REALISTIC_UPDATES : REALISTIC
+/** The times of one pace, with all that the cluster needs. */
+function timesFor(topology: Topology, plain: Tuning, updating: Tuning): Tuning {
+  const times = hasUpdates(topology) ? updating : plain
   return hasFleet(topology) ? fleetTimes(times) : times
 }
 
