@@ -4,12 +4,12 @@
 
 import { actionOf } from '../actions/index.ts'
 import type { Event, MachineId } from '../history/event.ts'
+import { arrivesAfterMs } from '../history/late-call.ts'
 import { decodeIfSound, groupOfKey } from '../locksmith/semaphore.ts'
 import type { Setting } from '../machine/setting.ts'
 import { isFault } from '../schedule/kinds.ts'
 import type { Schedule, Step } from '../schedule/schedule.ts'
 import { FleetQuiescence } from './fleet-quiescence.ts'
-import { LateCalls } from './late-calls.ts'
 import { LaterStarts } from './later-starts.ts'
 import { OrderedStops } from './ordered-stops.ts'
 import { OwnEnds } from './own-ends.ts'
@@ -26,13 +26,13 @@ export class Quiescence {
   readonly #holders = new Map<string, readonly MachineId[]>()
   /** The reboot groups of machines whose own configuration differs from the topology. */
   readonly #groups = new Map<MachineId, string>()
+  #healedAt = 0
 
   readonly #updates: UpdateQuiescence
   readonly #fleet: FleetQuiescence
   readonly #stops: OrderedStops
   readonly #ends: OwnEnds
   readonly #starts: LaterStarts
-  readonly #calls: LateCalls
   readonly #schedule: Schedule
 
   constructor(schedule: Schedule) {
@@ -42,7 +42,6 @@ export class Quiescence {
     this.#stops = new OrderedStops(schedule.tuning)
     this.#ends = new OwnEnds(schedule)
     this.#starts = new LaterStarts(schedule)
-    this.#calls = new LateCalls(schedule)
     for (const { id, spare } of schedule.topology.machines) {
       this.#bootNotGood.add(id)
       this.#neverBooted.add(id)
@@ -56,8 +55,10 @@ export class Quiescence {
     this.#stops.see(event)
     this.#ends.see(event)
     this.#starts.see(event)
-    this.#calls.see(event)
     switch (event.kind) {
+      case 'answer.lost':
+        this.#healedAt = Math.max(this.#healedAt, event.at + arrivesAfterMs(event))
+        break
       case 'machine.on':
         this.#lost.delete(event.machine)
         break
@@ -131,7 +132,7 @@ export class Quiescence {
 
   /** Until this time a call that a fault held up is still on its way. */
   get healedAt(): number {
-    return this.#calls.lastDueAt
+    return this.#healedAt
   }
 
   /** Before this time it cannot be told from a quiet cluster that it has ignored an order. */

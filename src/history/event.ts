@@ -83,6 +83,8 @@ export type MachineFact =
       readonly call: string
       readonly applied: boolean
       readonly refused?: true | undefined
+      /** It was done so many milliseconds later. */
+      readonly lateMs?: number | undefined
       /** It was only held up, for so many milliseconds: with `applied` its answer. */
       readonly heldMs?: number | undefined
     }

@@ -126,6 +126,7 @@ export const factSchema: z.ZodType<Fact> = z.discriminatedUnion('kind', [
     call: z.string(),
     applied: z.boolean(),
     refused: z.literal(true).optional(),
+    lateMs: count.optional(),
     heldMs: count.optional(),
   }),
   z.looseObject({ kind: z.literal('call.repeated'), machine: id, call: z.string(), times: count, withinMs: count }),

@@ -82,7 +82,7 @@ class LosingPort {
     const lateMs = how?.applied === true ? how.lateMs : undefined
     if (isDelegation(raw)) this.#delegate(raw, reply)
     else if (how?.heldMs !== undefined && this.#takes(raw, how.applied)) this.#hold(raw, reply, how, how.heldMs)
-    else if (how && this.#loses(raw, lateMs !== undefined)) this.#reset(raw, reply, how)
+    else if (how && this.#loses(raw, lateMs !== undefined, lateMs)) this.#reset(raw, reply, how)
     else this.#port(raw, lateMs === undefined ? new Deaf(reply, () => this.#loses(raw, true)) : reply)
   }
 
@@ -116,12 +116,12 @@ class LosingPort {
   }
 
   /** Whether this call is lost now. */
-  #loses(raw: unknown, applied: boolean): boolean {
-    return this.#losses.inForce()?.how.heldMs === undefined && this.#takes(raw, applied)
+  #loses(raw: unknown, applied: boolean, lateMs?: number): boolean {
+    return this.#losses.inForce()?.how.heldMs === undefined && this.#takes(raw, applied, lateMs)
   }
 
   /** Whether the fault takes this call. */
-  #takes(raw: unknown, applied: boolean): boolean {
+  #takes(raw: unknown, applied: boolean, lateMs?: number): boolean {
     const { inForce, count, random, record } = this.#losses
     const now = inForce()
     if (now === undefined || now.how.applied !== applied) return false
@@ -131,7 +131,11 @@ class LosingPort {
     if (now.lost >= (now.how.count ?? Infinity) || random(now.how.oneIn ?? 1) !== 0) return false
     count()
     const { refused, heldMs } = now.how
-    const how = { ...(refused && { refused }), ...(heldMs !== undefined && { heldMs }) }
+    const how = {
+      ...(refused && { refused }),
+      ...(lateMs !== undefined && { lateMs }),
+      ...(heldMs !== undefined && { heldMs }),
+    }
     record({ kind: 'answer.lost', machine: this.#machine, call: asked.words, applied, ...how })
     return true
   }

@@ -51,6 +51,8 @@ function wordsFor(event: Event): string {
     case 'answer.lost':
       if (event.heldMs !== undefined)
         return `${event.machine} has to wait ${event.heldMs} ms until this ${event.applied ? 'is answered' : 'arrives'}: ${event.call}`
+      if (event.lateMs !== undefined)
+        return `${event.machine} is not told whether this was done (it is, ${event.lateMs} ms later): ${event.call}`
       if (event.refused) return `${event.machine} is turned away with this: ${event.call}`
       return `${event.machine} is not told ${event.applied ? 'that' : 'whether'} this was done${event.applied ? '' : ' (it was not)'}: ${event.call}`
     case 'call.repeated':

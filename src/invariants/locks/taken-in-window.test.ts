@@ -1,4 +1,4 @@
-import { expect, test } from '@jest/globals'
+import { describe, expect, test } from '@jest/globals'
 import { about } from '../updates/update-story-fixture.ts'
 import { LockStory } from './lock-story-fixture.ts'
 
@@ -42,4 +42,28 @@ test('its own clock counts, also one that was wrong only for a moment since it b
   }
   expect(granted(set(set(closing().wait(60_000), -60_000), 0)).kind).toBe('holds')
   expect(granted(set(set(closing().wait(60_000), 60_000), 0)).kind).toBe('violated')
+})
+
+describe('a request that a fault has kept from the FleetLock server', () => {
+  const LATE_MS = 60_000
+  const lost = (how: object, machine = 'm0') => {
+    const story = closing('fleetlock')
+    story.tell(machine, { kind: 'answer.lost', machine, call: 'POST /v1/pre-reboot', applied: true, ...how })
+    return story
+  }
+  const taken = (story: LockStory) => about(story.acquire('m0').judged(), 'taken-in-window').kind
+
+  test.each([{ lateMs: LATE_MS }, { applied: false, heldMs: LATE_MS }])('counts from when it was sent: %j', (how) => {
+    expect(taken(lost(how).wait(LATE_MS))).toBe('holds')
+  })
+
+  test('explains no slot that was taken before it arrived, or long after', () => {
+    expect(taken(lost({ lateMs: LATE_MS }).wait(LATE_MS / 2))).toBe('violated')
+    expect(taken(lost({ lateMs: LATE_MS / 2 }).wait(LATE_MS))).toBe('violated')
+  })
+
+  test('is not that of another machine, nor one whose answer alone was late', () => {
+    expect(taken(lost({ lateMs: LATE_MS }, 'm1').wait(LATE_MS))).toBe('violated')
+    expect(taken(lost({ heldMs: LATE_MS }).wait(LATE_MS))).toBe('violated')
+  })
 })

@@ -1,5 +1,6 @@
 import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
 import type { Event, MachineId } from '../../history/event.ts'
+import { arrivesAfterMs } from '../../history/late-call.ts'
 import { FLEETLOCK_HOST, machineOf } from '../../machine/topology.ts'
 import { hasHours } from '../../machine/window.ts'
 import { isCalm } from '../history/calm.ts'
@@ -67,11 +68,11 @@ function taken(view: View): Counted {
 
 /** For how long a fault may have held up a request of the machine that its server acts on now; 0: none did. */
 function heldUpMs(view: View, machine: MachineId, at: number, earlierMs: number): number {
-  const mostMs = Math.max(0, ...view.expected.lingersMs.values())
-  const heldUp = eventsOf(view, 'answer.lost').find(
-    (lost) => lost.machine === machine && lost.applied && at - mostMs - earlierMs <= lost.at && lost.at <= at,
-  )
-  return heldUp === undefined ? 0 : Math.min(mostMs, at - heldUp.at)
+  const delays = eventsOf(view, 'answer.lost').flatMap((lost) => {
+    const lateMs = lost.machine === machine ? arrivesAfterMs(lost) : 0
+    return at - earlierMs <= lost.at + lateMs && lost.at + lateMs <= at + CLOCK_SLACK_MS ? [lateMs] : []
+  })
+  return Math.max(0, ...delays)
 }
 
 /**
