@@ -61,7 +61,7 @@ export function readUnits(path: string): readonly DrawnUnit[] {
 }
 
 const isAcceptingSocket = ({ name, text }: DrawnUnit): boolean =>
-  name.endsWith('.socket') && acceptsItself({ options: parseTypedUnitFile(text) })
+  name.endsWith('.socket') && acceptsItself({ name, options: parseTypedUnitFile(text) })
 
 const isDropIn = (file: string): boolean =>
   file.endsWith('.conf') && dirname(file).endsWith('.d') && isRecognised(dirname(file).slice(0, -'.d'.length))

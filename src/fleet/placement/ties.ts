@@ -1,7 +1,7 @@
 // What a unit's file says of other units, as far as fleet has to know: systemd starts and stops units for each other, whatever
 // fleet wants of them.
 
-import { triggered } from '../manager/read/other-types.ts'
+import { triggered } from '../manager/read/trigger.ts'
 import { readRelations, type Relation } from '../manager/read/relations.ts'
 import { Settings } from '../manager/read/settings.ts'
 import { specifiersOf } from '../manager/read/specifiers.ts'

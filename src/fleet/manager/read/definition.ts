@@ -4,13 +4,14 @@ import type { UnitName } from '../../unit.ts'
 import type { MachineFiles } from '../manager.ts'
 import { BadSetting } from './command-line.ts'
 import { type Condition, readConditions } from './conditions.ts'
-import { readPath, readPlain, triggered, type WatchedPath } from './other-types.ts'
+import { readPath, readPlain, type WatchedPath } from './other-types.ts'
 import type { ReadFile } from './read-file.ts'
 import { readRelations, type Relations } from './relations.ts'
 import { readService, type Service, type ServiceDefaults } from './service.ts'
 import { Settings } from './settings.ts'
 import { type Expand, specifiersOf } from './specifiers.ts'
 import { readTimer, type Timer } from './timer.ts'
+import { readAccepts, readTriggered } from './trigger.ts'
 
 export type Body =
   | { readonly kind: 'service'; readonly service: Service }
@@ -53,7 +54,7 @@ export function definitionOf(
   const expand = specifiersOf(unit, on.files)
   try {
     const body = bodyOf(unit, settings, expand, on.defaults)
-    const starts = startedBy(unit, body, settings, expand)
+    const starts = readAccepts(unit, settings) ? undefined : readTriggered(unit, settings, expand)
     const relations = readRelations(unit, settings, expand, starts)
     const conditions = readConditions(settings, expand, 'Condition')
     return { ...body, hash, relations, starts, conditions, asserts: readConditions(settings, expand, 'Assert') }
@@ -61,14 +62,6 @@ export function definitionOf(
     if (!(error instanceof BadSetting)) throw error
     return { kind: 'bad-setting', reason: error.message }
   }
-}
-
-/** The unit that it starts, which is then known to be later than it. */
-function startedBy(unit: UnitName, body: Body, settings: Settings, expand: Expand): UnitName | undefined {
-  if (body.kind === 'timer') return body.timer.unit
-  if (body.kind === 'path') return body.path.unit
-  if (!unit.endsWith('.socket') || settings.flag('Socket', 'Accept') === true) return undefined
-  return triggered(unit, settings.last('Socket', ['Service'], expand))
 }
 
 /** @throws BadSetting */

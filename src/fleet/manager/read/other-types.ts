@@ -7,6 +7,7 @@ import type { UnitName } from '../../unit.ts'
 import { BadSetting } from './command-line.ts'
 import type { Settings } from './settings.ts'
 import { type Expand, unescaped } from './specifiers.ts'
+import { triggered } from './trigger.ts'
 
 const LISTENS: Readonly<Record<string, true>> = {
   ...{ ListenStream: true, ListenDatagram: true, ListenSequentialPacket: true, ListenFIFO: true, ListenSpecial: true },
@@ -72,7 +73,3 @@ export function readPath(unit: UnitName, settings: Settings, expand: Expand): Wa
     unit: triggered(unit, settings.last('Path', ['Unit'], expand)),
   }
 }
-
-/** The unit that another one starts: unless it says which, the service of its name. */
-export const triggered = (unit: UnitName, said: UnitName | undefined): UnitName =>
-  said ?? `${unit.slice(0, unit.lastIndexOf('.'))}.service`

@@ -2,10 +2,10 @@
 // the same files (placement/ties.ts) is on trial: a mistake there must not decide what is tried, or what is right.
 
 import type { Unit, UnitName } from '../../unit.ts'
-import { triggered } from './other-types.ts'
 import { readRelations, type Relation, type Relations } from './relations.ts'
 import { Settings } from './settings.ts'
 import { specifiersOf } from './specifiers.ts'
+import { readAccepts, readTriggered } from './trigger.ts'
 
 /**
  * `starts`: they may be started because of it. `needs`: it is not started without them. `follows`: it is stopped with them.
@@ -47,17 +47,8 @@ export function tiesOf(unit: Written): Readonly<Record<Tie, readonly UnitName[]>
 }
 
 /** The unit that a timer, a path or a socket is there to start; undefined: it is none of these. */
-export function triggeredBy({ name, options }: Written): UnitName | undefined {
-  const [section, option] = namesItsService(name)
-  return section && triggered(name, new Settings(options).last(section, [option], specifiersOf(name, {})))
-}
+export const triggeredBy = ({ name, options }: Written): UnitName | undefined =>
+  readTriggered(name, new Settings(options), specifiersOf(name, {}))
 
-/** Such a socket listens without a service, and makes an instance of a template for each connection. */
-export const acceptsItself = ({ options }: Pick<Unit, 'options'>): boolean =>
-  new Settings(options).flag('Socket', 'Accept') === true
-
-/** Where a unit that is there to start another one may say which. */
-function namesItsService(name: UnitName): readonly [string | undefined, string] {
-  if (name.endsWith('.socket')) return ['Socket', 'Service']
-  return [name.endsWith('.timer') ? 'Timer' : name.endsWith('.path') ? 'Path' : undefined, 'Unit']
-}
+/** Whether it is a socket that needs no service. */
+export const acceptsItself = ({ name, options }: Written): boolean => readAccepts(name, new Settings(options))

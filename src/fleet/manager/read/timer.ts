@@ -5,10 +5,10 @@
 import type { UnitName } from '../../unit.ts'
 import { type CalendarEvent, parseCalendar } from './calendar.ts'
 import { BadSetting } from './command-line.ts'
-import { triggered } from './other-types.ts'
 import type { Settings } from './settings.ts'
 import type { Expand } from './specifiers.ts'
 import { parseTimeSpan } from './time-span.ts'
+import { triggered } from './trigger.ts'
 
 /** What a length of time is counted from: the start of the timer, the boot, or the last start or end of its unit. */
 export type TimerBase = 'active' | 'boot' | 'unit-active' | 'unit-inactive'
