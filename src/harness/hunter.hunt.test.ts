@@ -150,6 +150,35 @@ test('but not for hours: one that is flooded many times over is judged as far as
   expect(tried.recording.events.at(-1)).toMatchObject({ kind: 'phase', phase: 'judge' })
 })
 
+test('a find on the reference is not shrunk to members that reboot under different locks', () => {
+  const machines = cluster({ both: 3 }).machines.map((each) => ({
+    ...each,
+    group: 'all',
+    strategy: 'fleetlock' as const,
+  }))
+  // a steady-state of the boot before frees the slot of m0
+  const steps: Schedule['steps'] = [
+    {
+      when: { at: 0 },
+      do: 'lose-answer',
+      machine: 'm0',
+      calls: 'requests',
+      applied: true,
+      lateMs: 2_000,
+      forMs: 1_000,
+    },
+    { when: { at: 1_000 }, do: 'power-cut', machine: 'm0', forMs: 100 },
+    { when: { at: 2_000 }, do: 'ask-reboot', machine: 'm0' },
+    { when: { at: 5_000 }, do: 'ask-reboot', machine: 'm1' },
+    { when: { on: 'reboot.started', plusMs: 0 }, do: 'power-cut', machine: 'm0', forMs: 5_000 },
+  ]
+  const hunter = new Hunter({ world: simWorld, platform: reference, clock: () => 0, invariant: 'etcd-quorum' })
+  const hit = hunter.look({ ...short, seed: 0, tuning: QUICK, topology: { machines }, steps }, new Tally())!
+  const { topology, steps: left } = hunter.shrink(hit, 'etcd-quorum').minimal.schedule
+  expect(new Set(topology.machines.map(({ group }) => group)).size).toBe(1)
+  expect(left.map((step) => step.do)).toContain('lose-answer')
+})
+
 test('a find on the reference is not shrunk to a limit that its group cannot spare', () => {
   const lonely = cluster({ both: 5 }).machines.map((machine, index) => ({ ...machine, group: index < 4 ? '' : 'own' }))
   const asks = ['m0', 'm1', 'm4'].map((machine) => ({ when: { at: 1_000 }, do: 'ask-reboot' as const, machine }))

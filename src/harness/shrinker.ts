@@ -123,14 +123,14 @@ export class Shrinker {
 /**
  * Whether a smaller schedule is still about the platform. Where the reference breaks a promise too, that says something of the
  * cluster or of what is done to it. On trial itself, the reference may break none but those that it broke before,
- * and not by a limit that any platform would break them with.
+ * and not by a policy that any platform would break them with.
  */
 function soundFor({ schedule, judgement }: Tried, { world, platform }: ShrinkerOptions): (smaller: Tried) => boolean {
   const brokenAnyway = (each: Schedule) => violatedBy(runTrialNow(world, each, reference).judgement)
   const brokenBefore = platform === reference ? violatedBy(judgement) : brokenAnyway(schedule)
   return (smaller) => {
     if (smaller.judgement.verdict !== 'violated') return false
-    if (platform === reference && allowsTooMany(smaller.schedule) && !allowsTooMany(schedule)) return false
+    if (platform === reference && UNSOUND.some((is) => is(smaller.schedule) && !is(schedule))) return false
     const broken = platform === reference ? violatedBy(smaller.judgement) : brokenAnyway(smaller.schedule)
     return broken.every((id) => brokenBefore.includes(id))
   }
@@ -139,6 +139,12 @@ function soundFor({ schedule, judgement }: Tried, { world, platform }: ShrinkerO
 /** Whether a step lets more machines reboot at once than their group can spare. */
 const allowsTooMany = ({ steps, topology }: Schedule): boolean =>
   steps.some((step) => step.do === 'set-max' && step.max > spare(topology, step.group))
+
+/** Whether members of the store reboot under different locks, and so at once. */
+const hasMembersApart = ({ topology }: Schedule): boolean =>
+  new Set(topology.machines.flatMap(({ roles, group }) => (roles.includes('etcd') ? [group] : []))).size > 1
+
+const UNSOUND = [allowsTooMany, hasMembersApart]
 
 /** Whether the one has a unit file that the other has not, and that lets instances of its template share a machine. */
 function letsMoreShare({ steps }: Schedule, { steps: before }: Schedule): boolean {
