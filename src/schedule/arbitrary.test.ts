@@ -6,7 +6,7 @@ import { actions } from '../actions/index.ts'
 import { LADDER } from '../actions/versions.ts'
 import { faults } from '../faults/index.ts'
 import { hasUpdates, membersOf, updatersOf } from '../machine/topology.ts'
-import { QUICK, QUICK_FLEET, REALISTIC, type Tuning } from '../machine/tuning.ts'
+import { QUICK, QUICK_FLEET, QUICK_UPDATES, REALISTIC, type Tuning } from '../machine/tuning.ts'
 import { compareVersions } from '../updates/version.ts'
 import { cluster, scheduleArbitrary } from './arbitrary.ts'
 import { isFault } from './kinds.ts'
@@ -46,6 +46,27 @@ describe('drawn schedules', () => {
       )
     expect(longestHang(true)).toBe(QUICK.callTimeoutMs)
     expect(longestHang(false)).toBeGreaterThan(2 * QUICK.callTimeoutMs)
+  })
+
+  test('a FleetLock machine whose requests outlive its boot is asked to reboot once, and does not update itself', () => {
+    const { machines } = cluster({ members: 1, workers: 2 })
+    const asksOfLate = (more: object, tuning = QUICK) => {
+      const topology = {
+        machines: machines.map((machine) => ({ ...machine, strategy: 'fleetlock' as const, ...more })),
+      }
+      return fc.sample(scheduleArbitrary({ topology, tuning }), { seed: 1, numRuns: 500 }).flatMap((schedule) =>
+        of(schedule, 'lose-answer')
+          .filter(({ calls, lateMs = 0 }) => calls === 'requests' && lateMs > tuning.callTimeoutMs / 2)
+          .map(({ machine }) =>
+            [...of(schedule, 'ask-reboot'), ...of(schedule, 'operator-reboot')].filter(
+              (ask) => ask.machine === machine,
+            ),
+          )
+          .map((asks) => new Set(asks.map(({ when }) => JSON.stringify(when))).size),
+      )
+    }
+    expect(new Set(asksOfLate({}))).toEqual(new Set([1]))
+    expect(asksOfLate({ channel: 'alpha' }, QUICK_UPDATES)).toEqual([])
   })
 
   test('a machine that changed its group is rebooted by hand, unless a store that is full or in trouble at first may have left that group open', () => {

@@ -25,6 +25,7 @@ import { withSmallPages } from './small-pages-arbitrary.ts'
 import type { Schedule, Step } from './schedule.ts'
 import { stepsArbitrary } from './steps-arbitrary.ts'
 import { apartInTurns } from './turns-arbitrary.ts'
+import { withinFleetLock } from './within-fleetlock.ts'
 
 /** Which times to draw: those of production, short ones that suit containers too, or now the ones and now the others. */
 export type Pace = 'realistic' | 'quick' | 'mixed'
@@ -114,10 +115,10 @@ function schedulesOf(options: ScheduleOptions): fc.Arbitrary<Schedule> {
       const schedule = { seatrial: 'schedule' as const, version: 1 as const, seed, ...setting, steps }
       if (topology) {
         const own = withItsPolicy(goOn(schedule))
-        return withShortHangs({ ...own, steps: [...stepsFor(limits), ...own.steps] })
+        return withinFleetLock({ ...own, steps: [...stepsFor(limits), ...own.steps] })
       }
       const varied = withSmallPages(withSameId(options.turns === true ? apartInTurns(schedule) : schedule))
-      return withShortHangs(goOn(withTimeForFloors(varied)))
+      return withinFleetLock(goOn(withTimeForFloors(varied)))
     })
   const storiesOn = (setting: Setting) => stepsArbitrary({ ...setting, edges: edgesOf(setting) }, maxSteps ?? 12, units)
   const stories = clusters(2).chain((setting) => seeded(setting, storiesOn(setting)))
@@ -139,22 +140,6 @@ function schedulesOf(options: ScheduleOptions): fc.Arbitrary<Schedule> {
   const ofEveryKind = mayBeCalm ? fc.oneof({ weight: 7, arbitrary: storms }, fc.noBias(calmDays)) : storms
   const drawn = maxSteps === undefined ? ofEveryKind : stories
   return units === SAMPLE_UNITS ? drawn.map(withNeededLoaded).map(withHabits).map(withoutDuty) : drawn // a person's own units are to run as they are
-}
-
-/**
- * A FleetLock server that stands still for longer than its clients wait frees a slot that was taken from the store meanwhile, on any
- * platform. So beside a reboot by hand, or a machine that turns to the server and may turn back, it stands still for one call.
- */
-function withShortHangs(schedule: Schedule): Schedule {
-  const { steps, tuning } = schedule
-  const usesBoth = (step: Step): boolean =>
-    step.do === 'operator-reboot' || (step.do === 'configure' && step.strategy === 'fleetlock')
-  if (!steps.some(usesBoth)) return schedule
-  const short = (step: Step): Step =>
-    step.do === 'impair-fleetlock' && step.how === 'hung'
-      ? { ...step, forMs: Math.min(step.forMs, tuning.callTimeoutMs) }
-      : step
-  return { ...schedule, steps: steps.map(short) }
 }
 
 function settings(options: ScheduleOptions): fc.Arbitrary<Setting> {
