@@ -1,6 +1,5 @@
 import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
 import type { Event, MachineId } from '../../history/event.ts'
-import { arrivesAfterMs } from '../../history/late-call.ts'
 import { FLEETLOCK_HOST, machineOf } from '../../machine/topology.ts'
 import { hasHours } from '../../machine/window.ts'
 import { isCalm } from '../history/calm.ts'
@@ -8,6 +7,7 @@ import { clock } from '../history/clock.ts'
 import { stoodStill } from '../history/stood-still.ts'
 import { configurationsOf, inForce } from '../history/configurations.ts'
 import { eventsOf } from '../history/kinds.ts'
+import { lateCalls } from '../history/late-calls.ts'
 import { toldBy } from '../history/told-by.ts'
 import type { View } from '../history/view.ts'
 import { both, type Counted, each, type Invariant } from '../invariant.ts'
@@ -68,10 +68,7 @@ function taken(view: View): Counted {
 
 /** For how long a fault may have held up a request of the machine that its server acts on now; 0: none did. */
 function heldUpMs(view: View, machine: MachineId, at: number, earlierMs: number): number {
-  const delays = eventsOf(view, 'answer.lost').flatMap((lost) => {
-    const lateMs = lost.machine === machine ? arrivesAfterMs(lost) : 0
-    return at - earlierMs <= lost.at + lateMs && lost.at + lateMs <= at + CLOCK_SLACK_MS ? [lateMs] : []
-  })
+  const delays = lateCalls(view, machine, at - earlierMs, at).map(({ sentAt, arrivesAt }) => arrivesAt - sentAt)
   return Math.max(0, ...delays)
 }
 

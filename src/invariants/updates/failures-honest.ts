@@ -3,6 +3,7 @@ import { clock } from '../history/clock.ts'
 import { type MachineEvent, traceOf } from '../history/traces.ts'
 import { each, type Invariant } from '../invariant.ts'
 import { instancesOf } from './instances.ts'
+import { heardEarlierBoot } from './late-reports.ts'
 
 /**
  * A failure that there was not can stop a rollout, and keep a good release from its machine. A machine may wait for its reboot for
@@ -22,6 +23,7 @@ export const failuresHonest: Invariant = {
     )
     return each(counted, ({ machine, version, event: { at, id } }) => {
       if (hasFailed(traceOf(view, machine), version, at + view.tuning.callTimeoutMs)) return undefined
+      if (heardEarlierBoot(view, machine, at, at)) return undefined
       const says = `The update of ${machine} to ${version} counted as failed at ${clock(at)}, and nothing had failed there.`
       return { says, at, events: [id] }
     })

@@ -5,6 +5,7 @@ import { memoised } from '../history/memo.ts'
 import { each, type Invariant } from '../invariant.ts'
 import type { Violation } from '../verdict.ts'
 import { instancesOf, type InstanceVersion, isGrant } from './instances.ts'
+import { heardEarlierBoot } from './late-reports.ts'
 import type { View } from '../history/view.ts'
 
 /**
@@ -35,6 +36,7 @@ function afterFallback(view: View, { event }: InstanceVersion): Violation | unde
   const fallback = grantsInVain(view).get(event)
   if (fallback === undefined) return undefined
   const { machine, version, at, id } = fallback
+  if (heardEarlierBoot(view, machine, at, event.at)) return undefined // which may have told of an earlier fallback
   return {
     says: `${machine} was granted ${version} for the second time at ${clock(event.at)} since it fell back from that at ${clock(at)}.`,
     at: event.at,

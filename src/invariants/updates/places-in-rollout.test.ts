@@ -107,6 +107,23 @@ describe('failures-honest', () => {
     for (const story of [said, back])
       expect(about(story.judged(), 'failures-honest')).toEqual({ kind: 'holds', judged: 1 })
   })
+
+  test('a request that comes late excuses the server only if it has outlived its boot, and only as it arrives', () => {
+    const lateMs = 60_000
+    const judged = (between: (story: Story) => Story, waitMs: number) => {
+      const story = offered()
+      story.tell('m0', { kind: 'answer.lost', machine: 'm0', call: 'a message', applied: true, lateMs })
+      const installed = between(story.wait(1)).grant('m0', '2.0.0').install('m0', '2.0.0')
+      return about(counted(installed.wait(waitMs)).judged(), 'failures-honest').kind
+    }
+    const rebooted = (story: Story) => story.reboot('m0').boot('m0', 'a', FACTORY_VERSION)
+    expect([lateMs / 2, lateMs, 2 * lateMs].map((ms) => judged(rebooted, ms))).toEqual([
+      'violated',
+      'holds',
+      'violated',
+    ])
+    expect(judged((story) => story, lateMs)).toBe('violated')
+  })
 })
 
 describe('offers-taken', () => {
