@@ -6,7 +6,7 @@ import type { Tuning } from '../machine/tuning.ts'
 /** From one call's time-out to a few boots, in milliseconds. With fleet now and then past the life of a lease. */
 export function duration({ callTimeoutMs, bootMs, goodAfterMs, fleet }: Tuning): fc.Arbitrary<number> {
   const short = fc.integer({ min: callTimeoutMs, max: 3 * callTimeoutMs })
-  const long = fc.integer({ min: callTimeoutMs, max: 3 * (bootMs + goodAfterMs) })
+  const long = fc.integer({ min: callTimeoutMs, max: Math.max(callTimeoutMs, 3 * (bootMs + goodAfterMs)) })
   if (fleet === undefined) return fc.oneof(short, long)
   return fc.oneof(
     { weight: 2, arbitrary: short },

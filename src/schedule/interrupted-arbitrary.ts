@@ -4,6 +4,7 @@
 
 import fc from 'fast-check'
 import { lostCalls } from '../faults/lose-answer.ts'
+import { LEAST_DELAY_MS } from '../faults/slowed.ts'
 import type { Setting } from '../machine/setting.ts'
 import { membersOf, updatersOf } from '../machine/topology.ts'
 import { DAY_MS } from './duration-text.ts'
@@ -42,7 +43,13 @@ export function interrupted(
           'crash-daemon': () => ({ when, do: 'crash-daemon', machine, daemon, forMs }),
           'lose-answer': () => ({ when, do: 'lose-answer', machine, ...lost, count, forMs }),
           // what it gives up on is done later
-          'slow-link': () => ({ when, do: 'slow-link', machine, delayMs: Math.ceil(0.7 * callTimeoutMs), forMs }),
+          'slow-link': () => ({
+            when,
+            do: 'slow-link',
+            machine,
+            delayMs: Math.max(LEAST_DELAY_MS, Math.ceil(0.7 * callTimeoutMs)),
+            forMs,
+          }),
         }
         const fault = hits[how]()
         return then === null

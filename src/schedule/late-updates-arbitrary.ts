@@ -71,7 +71,14 @@ export function slotInUse({ topology, tuning, steps }: Schedule, chance: number)
   return [
     {
       when: { on: 'update.installed', machine, plusMs: Math.round(callTimeoutMs / 10) },
-      ...{ do: 'lose-answer', machine, calls: 'disk', applied: false, oneIn: 3, forMs: Math.round(stormMs / 3) },
+      ...{
+        do: 'lose-answer',
+        machine,
+        calls: 'disk',
+        applied: false,
+        oneIn: 3,
+        forMs: Math.max(1, Math.round(stormMs / 3)),
+      },
     },
     {
       when: { on: 'slot.writing', machine, nth: 2, plusMs: below(50, chance, 73) },

@@ -4,6 +4,7 @@
 
 import { reboots } from '../actions/ask-reboot.ts'
 import { replica } from '../actions/units-arbitrary.ts'
+import { LEAST_DELAY_MS } from '../faults/slowed.ts'
 import { answersWithinMs } from '../machine/fleet.ts'
 import { firstFleetOf, hasUpdates, membersOf, type Topology } from '../machine/topology.ts'
 import { hasHours } from '../machine/window.ts'
@@ -75,7 +76,11 @@ function troubleOn(
     { ...lost, calls: 'reads' },
     { ...lost, calls: 'writes' },
     { ...on, do: 'cut', direction: 'both' },
-    { ...on, do: 'slow-watches', delayMs: Math.ceil(callTimeoutMs / 2) + next(callTimeoutMs) },
+    {
+      ...on,
+      do: 'slow-watches',
+      delayMs: Math.max(LEAST_DELAY_MS, Math.ceil(callTimeoutMs / 2)) + next(callTimeoutMs),
+    },
     { ...on, do: 'crash-daemon', daemon: 'fleet', forMs: 1 + next(pick([RESTART_MS, slowMs]) ?? 0) },
   ]
   const trouble = pick(troubles)

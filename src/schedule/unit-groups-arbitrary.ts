@@ -258,7 +258,7 @@ function rivalOvertakes(
       through: aMachine(setting),
       at: begins(tuning),
       laterMs: fc.integer({ min: AT_ONCE_MS, max: AT_ONCE_MS + briefMs }),
-      lateMs: fc.integer({ min: 3 * briefMs, max: 2 * tuning.callTimeoutMs }),
+      lateMs: fc.integer({ min: 3 * briefMs, max: Math.max(3 * briefMs, 2 * tuning.callTimeoutMs) }),
     })
     .map(({ units, through, at, laterMs, lateMs }) => [
       ...units.map(({ name, text }, index): Step => ({

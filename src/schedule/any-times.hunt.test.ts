@@ -1,0 +1,59 @@
+// A cluster of one's own brings its times, and they need not be in any proportion to each other.
+
+import { expect, test } from '@jest/globals'
+import fc from 'fast-check'
+import { QUICK_FLEET, QUICK_UPDATES, type Tuning } from '../machine/tuning.ts'
+import { cluster, scheduleArbitrary } from './arbitrary.ts'
+import { formatSchedule, parseSchedule } from './codec.ts'
+import { settingProblems } from './setting-schema.ts'
+
+const anyMs = fc.constantFrom(1, 2, 7, 30, 400, 5_000, 90_000, 3_600_000)
+
+/** Each of these times is as it is, or any other. */
+const varied = <T extends object>(times: T): fc.Arbitrary<T> =>
+  fc.record(
+    Object.fromEntries(
+      Object.entries(times).map(([name, value]) => [
+        name,
+        name.endsWith('Ms') ? fc.oneof(fc.constant(value), anyMs) : fc.constant(value),
+      ]),
+    ),
+  ) as fc.Arbitrary<T>
+
+const tunings: fc.Arbitrary<Tuning> = fc
+  .tuple(varied(QUICK_UPDATES), varied(QUICK_UPDATES.updates!), varied(QUICK_FLEET), fc.constantFrom(1, 3, 3_600))
+  .map(([times, updates, fleet, ttlSeconds]) => ({
+    ...times,
+    heartbeatMs: 1,
+    electionMs: Math.min(50_000, Math.max(5, times.electionMs)), // as etcd wants it
+    updates,
+    fleet: { ...fleet, ttlSeconds, fenceMs: Math.min(fleet.fenceMs, 500 * ttlSeconds) },
+  }))
+
+const topologies = fc
+  .record(
+    {
+      channel: fc.constant('alpha'),
+      fleet: fc.constant({ metadata: {} }),
+      strategy: fc.constant('fleetlock' as const),
+      window: fc.constant({ start: '3:00', length: '1h' }),
+    },
+    { requiredKeys: [] },
+  )
+  .map((more) => ({
+    machines: cluster({ both: 3 }).machines.map((machine) => ({ ...machine, group: 'all', ...more })),
+  }))
+
+test('whatever times a cluster may have, schedules are drawn for it that can be read again', () => {
+  const settings = fc
+    .record({ topology: topologies, tuning: tunings })
+    .filter((each) => settingProblems(each).length === 0)
+  fc.assert(
+    fc.property(settings, fc.nat(), (setting, seed) => {
+      for (const schedule of fc.sample(scheduleArbitrary(setting), { seed, numRuns: 10 })) {
+        expect(parseSchedule(formatSchedule(schedule))).toEqual(schedule)
+      }
+    }),
+    { numRuns: 100 },
+  )
+})
