@@ -49,11 +49,12 @@ function cutShort(view: View, { reboot, copy: { unit, up, end } }: Running): Vio
   if (!file || id === undefined || !isLeftAlone(view, file) || isDisturbed(view, reboot, end.at)) return undefined
   if (fencedOf(view, id).hasBetween(up.at, heardBy(view, end.at))) return undefined
   const shown = statesOn(view, placeOf({ unit, machine: id })).between(up.at, end.at)
-  const asked = [...shown].find(({ sub }) => sub === 'stop-sigterm')
+  // a machine that goes down may show no more states: then the unit was asked as the reboot began at the earliest
+  const askedAt = [...shown].find(({ sub }) => sub === 'stop-sigterm')?.at ?? (end.asked ? started.at : undefined)
   const { drainMs = 0, stopTimeoutMs = 0 } = view.tuning.fleet ?? {}
-  const dueAt = Math.min(started.at + drainMs, (asked?.at ?? Infinity) + stopTimeoutMs)
+  const dueAt = Math.min(started.at + drainMs, (askedAt ?? Infinity) + stopTimeoutMs)
   const isEarly = end.at < dueAt - view.tuning.callTimeoutMs
-  if (!isEarly && (asked !== undefined || end.asked === true || mayWaitItsTurn(view))) return undefined
+  if (!isEarly && (askedAt !== undefined || mayWaitItsTurn(view))) return undefined
   const how = isEarly ? `though it had until ${clock(dueAt)} to stop` : 'and had not asked it to stop'
   return {
     says: `${machine} killed ${unit} at ${clock(end.at)} for its reboot, ${how}.`,

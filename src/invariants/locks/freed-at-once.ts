@@ -3,6 +3,7 @@ import { machineOf } from '../../machine/topology.ts'
 import type { Tuning } from '../../machine/tuning.ts'
 import { isCalm } from '../history/calm.ts'
 import { clock } from '../history/clock.ts'
+import { inForce } from '../history/configurations.ts'
 import { eventsOf } from '../history/kinds.ts'
 import { Timeline } from '../history/timeline.ts'
 import type { Version, View } from '../history/view.ts'
@@ -28,7 +29,12 @@ export const freedAtOnce: Invariant = {
     const mostMs = patienceMs(view.tuning, MOST_RACES)
     return each(duesOf(view, mostMs), ({ holder, taken, good, freedAt }) => {
       if (freedAt <= good.at + patienceMs(view.tuning, 0)) return undefined
-      const withinMs = Math.min(mostMs, patienceMs(view.tuning, racesLost(view, holder, good.at, freedAt)))
+      // A daemon looks at other groups than its own after a first wait, as if it had lost a race. An operator's reboot starts it anew.
+      const isOfOther = hasLeft(view, holder, taken, good.at)
+      if (isOfOther && eventsOf(view, 'operator.answered').some(({ at }) => good.at <= at && at <= freedAt))
+        return undefined
+      const waits = racesLost(view, holder, good.at, freedAt) + (isOfOther ? 1 : 0)
+      const withinMs = Math.min(mostMs, patienceMs(view.tuning, waits))
       if (freedAt <= good.at + withinMs) return undefined
       return {
         says: `${holder} had booted well at ${clock(good.at)} and gave its slot back only at ${clock(freedAt)}, though nothing disturbed the cluster.`,
@@ -54,6 +60,11 @@ const racesLost = ({ attempts }: View, holder: MachineId, from: number, until: n
       begun.holder === holder &&
       ended?.outcome !== 'ok',
   ).length
+
+function hasLeft(view: View, holder: MachineId, { group }: Version, at: number): boolean {
+  const spec = machineOf(view.topology, holder)
+  return spec !== undefined && inForce(view, spec, at).group !== group
+}
 
 function* duesOf(view: View, withinMs: number): Generator<Due> {
   const boots = new Map(
