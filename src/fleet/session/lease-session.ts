@@ -52,8 +52,12 @@ class LeaseSession implements Session {
   }
 
   /** The engine waits for the lifetime that was asked for. If the store granted a longer one, the rest does not count. */
-  #sureOf({ ttlMs, validUntil }: HeldLease): number {
-    return validUntil() - Math.max(0, ttlMs - 1000 * this.#config.tuning.ttlSeconds)
+  #surplusMs({ ttlMs }: HeldLease): number {
+    return Math.max(0, ttlMs - 1000 * this.#config.tuning.ttlSeconds)
+  }
+
+  #sureOf(lease: HeldLease): number {
+    return lease.validUntil() - this.#surplusMs(lease)
   }
 
   subscribe(mailbox = new Mailbox<'changed'>(), marginMs = 0): Mailbox<'changed'> {
@@ -86,7 +90,9 @@ class LeaseSession implements Session {
     let remembered = this.#remembered()
     for (;;) {
       const lease = remembered ?? (yield* this.#register())
-      yield* keepLease(lease, this.#config.callTimeoutMs, (leftMs) => this.#holds(lease, leftMs))
+      yield* keepLease(lease, this.#config.callTimeoutMs, (leftMs) =>
+        this.#holds(lease, leftMs - this.#surplusMs(lease)),
+      )
       remembered = undefined
       yield* this.#forget()
       yield* this.#backOff.wait()
