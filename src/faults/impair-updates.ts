@@ -106,7 +106,7 @@ function isImpaired(how: Impairment | 'hung', { answers, ms, payload }: UpdatesP
     case 'hung':
       return !answers
     case 'slow':
-      return ms >= SLOW_MS
+      return !answers || ms >= SLOW_MS // a short time-out ends the wait sooner
     case 'truncated':
     case 'corrupted':
       return payload === how

@@ -21,7 +21,9 @@ export const writtenOnce: Invariant = {
   nature: 'safety',
   cases: 'write',
   judge(view) {
-    const { callTimeoutMs } = view.tuning
+    const { callTimeoutMs, fleet } = view.tuning
+    // an agent whose write was not answered tries again at its next pass
+    const calmMs = callTimeoutMs + Math.max(callTimeoutMs, fleet?.agentIntervalMs ?? 0)
     const changes = eventsOf(view, 'step.applied').filter((event) => !onlyLooks(view, event))
     const asked = new Timeline(changes, ({ at }) => at)
     const known = new Map<string, { readonly event: EventOf<'store.put'>; readonly again: number }>()
@@ -36,7 +38,7 @@ export const writtenOnce: Invariant = {
       const before = known.get(event.key)
       const isAgain =
         before?.event.value === event.value &&
-        isCalm(view, event.at - 2 * callTimeoutMs, event.at) &&
+        isCalm(view, event.at - calmMs, event.at) &&
         !asked.hasBetween(event.at - callTimeoutMs, event.at) // people may ask for what is so already
       const again = isAgain ? before.again + 1 : 0
       if (again > MOST_AGAIN) {

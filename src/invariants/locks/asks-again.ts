@@ -20,9 +20,9 @@ export const asksAgain: Invariant = {
   nature: 'safety',
   cases: 'refusal',
   judge(view) {
-    const { lockBackoffMaxMs, callTimeoutMs } = view.tuning
+    const { lockBackoffMs, lockBackoffMaxMs, callTimeoutMs } = view.tuning
     return each(waitsIn(view), ({ busy, until }) => {
-      const waitedAt = busy.at + lockBackoffMaxMs
+      const waitedAt = busy.at + Math.max(lockBackoffMs, lockBackoffMaxMs) // a first wait may be set longer
       const lateAt = waitedAt + 2 * callTimeoutMs
       if (until <= lateAt || !isFree(view, busy.group, waitedAt) || !isFree(view, busy.group, lateAt)) return undefined
       if (mayGiveUp(view, busy, lateAt)) return undefined

@@ -30,7 +30,7 @@ export const backsOff: Invariant = {
 }
 
 function neverTooMany(view: View): Counted {
-  const spanMs = WAITS * view.tuning.lockBackoffMs
+  const spanMs = WAITS * Math.min(view.tuning.lockBackoffMs, view.tuning.lockBackoffMaxMs)
   const recent = new Map<string, InVain[]>()
   return each(eventsAmong(view, 'lock.unread', 'lock.busy').filter(isOwn), (event) => {
     const known = recent.get(event.source) ?? []

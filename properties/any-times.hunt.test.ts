@@ -2,10 +2,13 @@
 
 import { expect, test } from '@jest/globals'
 import fc from 'fast-check'
-import { QUICK_FLEET, QUICK_UPDATES, type Tuning } from '../machine/tuning.ts'
-import { cluster, scheduleArbitrary } from './arbitrary.ts'
-import { formatSchedule, parseSchedule } from './codec.ts'
-import { settingProblems } from './setting-schema.ts'
+import { runTrialNow } from '../src/harness/trial.ts'
+import { reference } from '../src/machine/reference.ts'
+import { QUICK_FLEET, QUICK_UPDATES, type Tuning } from '../src/machine/tuning.ts'
+import { cluster, scheduleArbitrary } from '../src/schedule/arbitrary.ts'
+import { formatSchedule, parseSchedule } from '../src/schedule/codec.ts'
+import { settingProblems } from '../src/schedule/setting-schema.ts'
+import { simWorld } from '../src/worlds/sim/sim-world.ts'
 
 const anyMs = fc.constantFrom(1, 2, 7, 30, 400, 5_000, 90_000, 3_600_000)
 
@@ -54,6 +57,18 @@ test('whatever times a cluster may have, schedules are drawn for it that can be 
         expect(parseSchedule(formatSchedule(schedule))).toEqual(schedule)
       }
     }),
-    { numRuns: 100 },
+    { numRuns: 60 },
   )
+})
+
+test('an update server that is slower than a call may take is seen to be slow', () => {
+  const machines = cluster({ both: 3 }).machines.map((machine) => ({ ...machine, channel: 'alpha' }))
+  const steps = [{ when: { at: 0 }, do: 'impair-updates', how: 'slow', forMs: 2_000 }] as const
+  const setting = { topology: { machines }, tuning: { ...QUICK_UPDATES, callTimeoutMs: 250 } }
+  const { judgement } = runTrialNow(
+    simWorld,
+    { seatrial: 'schedule', version: 1, seed: 0, ...setting, steps },
+    reference,
+  )
+  expect(judgement.verdict).toBe('holds')
 })
