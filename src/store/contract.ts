@@ -84,7 +84,7 @@ export interface Watch {
 export interface HeldLease {
   readonly id: LeaseId
   /** What was granted, in milliseconds; it may be more than was asked for. */
-  readonly ttlMs: number
+  ttlMs: number
   /** It cannot end before this, in milliseconds since the run began; -Infinity: it may have ended already. */
   validUntil: () => number
 }

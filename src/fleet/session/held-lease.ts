@@ -38,16 +38,18 @@ export function* ensureLease(holder: LeaseHolder, ttlSeconds: number): Program<v
  * lifetime; where no answer came, again after a twelfth, so that one lost answer does not cost the lease.
  * @param callTimeoutMs the longest that one call waits; it waits a sixth of the lifetime at most
  * @param prolonged called after each success, with how long the lease would have been valid still, in milliseconds
+ * @param ttlMs the lifetime that its holder goes by, where the store has granted a longer one
  */
 export function* keepLease(
   lease: HeldLease,
   callTimeoutMs: number,
   prolonged?: (leftMs: number) => Program<void>,
+  ttlMs = lease.ttlMs,
 ): Program<void> {
-  const { id, ttlMs } = lease
+  const { id } = lease
   const withinMs = Math.min(callTimeoutMs, Math.ceil(ttlMs / 6))
   const everyMs = Math.ceil(ttlMs / 3)
-  let dueAt = Math.ceil(lease.validUntil() - (2 / 3) * ttlMs)
+  let dueAt = Math.ceil(lease.validUntil() - (lease.ttlMs - ttlMs) - (2 / 3) * ttlMs)
   for (;;) {
     yield* sleepUntil(dueAt)
     const askedAt = yield* now()
@@ -55,7 +57,8 @@ export function* keepLease(
     const answeredAt = yield* now()
     if (answer.kind === 'ok') {
       const leftMs = lease.validUntil() - answeredAt
-      const until = askedAt + 1000 * answer.value.ttlSeconds
+      lease.ttlMs = 1000 * answer.value.ttlSeconds // whoever has only remembered the lease did not know
+      const until = askedAt + lease.ttlMs
       lease.validUntil = () => until
       if (prolonged) yield* prolonged(leftMs)
       const delegated = yield* leaseDelegate({ lease, dueAt: askedAt + everyMs, everyMs })

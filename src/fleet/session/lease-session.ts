@@ -90,9 +90,8 @@ class LeaseSession implements Session {
     let remembered = this.#remembered()
     for (;;) {
       const lease = remembered ?? (yield* this.#register())
-      yield* keepLease(lease, this.#config.callTimeoutMs, (leftMs) =>
-        this.#holds(lease, leftMs - this.#surplusMs(lease)),
-      )
+      const prolonged = (leftMs: number) => this.#holds(lease, leftMs - this.#surplusMs(lease))
+      yield* keepLease(lease, this.#config.callTimeoutMs, prolonged, lease.ttlMs - this.#surplusMs(lease))
       remembered = undefined
       yield* this.#forget()
       yield* this.#backOff.wait()
