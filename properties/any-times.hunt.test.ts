@@ -61,6 +61,20 @@ test('whatever times a cluster may have, schedules are drawn for it that can be 
   )
 })
 
+test('a machine that takes long to boot has the time for two boots when it falls back', () => {
+  const machines = cluster({ members: 1, workers: 1 }).machines.map((machine) =>
+    machine.id === 'm1' ? { ...machine, channel: 'alpha', bootMs: 300_000 } : machine,
+  )
+  const steps = [{ when: { at: 0 }, do: 'publish', version: '1.1.0', channel: 'alpha', behaviour: 'hangs' }] as const
+  const setting = { topology: { machines }, tuning: { ...QUICK_UPDATES, settleMs: 450_000 } }
+  const { judgement } = runTrialNow(
+    simWorld,
+    { seatrial: 'schedule', version: 1, seed: 0, ...setting, steps },
+    reference,
+  )
+  expect(judgement.verdict).not.toBe('violated')
+})
+
 test('an update server that is slower than a call may take is seen to be slow', () => {
   const machines = cluster({ both: 3 }).machines.map((machine) => ({ ...machine, channel: 'alpha' }))
   const steps = [{ when: { at: 0 }, do: 'impair-updates', how: 'slow', forMs: 2_000 }] as const

@@ -1,5 +1,6 @@
 import type { Snapshot } from '../fleet/snapshot.ts'
 import type { MachineId } from '../history/event.ts'
+import { turnMs } from '../machine/tuning.ts'
 import { bootedWell } from './history/booted-well.ts'
 import { registryDuring, sharesId } from './fleet/registry-history.ts'
 import { held, type Invariant, undecided, violated } from './invariant.ts'
@@ -42,7 +43,7 @@ export const machinesComeUp: Invariant = {
       const says = `${id} has not booted well since ${good ? clock(good.at) : 'the run began'}, though it has power`
       const rebooted = trace.findLast((event) => event.kind === 'reboot.started')
       const chanceMs = judged.at - Math.max(settle.at, rebooted?.at ?? 0)
-      if (hasSlots(view) ? chanceMs >= toleratedMs(view) : waitsForNothing(view, id, settling)) {
+      if (hasSlots(view) ? chanceMs >= fallsBackWithinMs(view) : waitsForNothing(view, id, settling)) {
         const own = fleet && busyWithItself(view, settling) // a boot waits for the cluster's units
         if (own !== undefined) return undecided(`${says}; ${own}`)
         return violated({ says: `${says}.`, at: judged.at, events: last ? [last.id] : [] })
@@ -53,6 +54,9 @@ export const machinesComeUp: Invariant = {
     return open === undefined ? held(present.length) : undecided(open)
   },
 }
+
+/** One that falls back boots once more than a turn allows for. */
+const fallsBackWithinMs = (view: View): number => Math.max(toleratedMs(view), turnMs(view.tuning) + view.tuning.bootMs)
 
 /**
  * Its boot has been under way for long, and meanwhile the store had its majority and no unit was on its way: a boot may wait for those.
