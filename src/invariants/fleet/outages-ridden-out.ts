@@ -51,7 +51,8 @@ function tooSoon(view: View, loss: Loss): Violation | undefined {
   const { ttlSeconds = 0, fenceMs = 0 } = view.tuning.fleet ?? {}
   const ttlMs = 1_000 * ttlSeconds
   const calmUntil = at - (ttlMs / 2 - (loss.kind === 'session ended' ? 0 : fenceMs))
-  if (!isCalmButForLeases(view, at - ttlMs, calmUntil)) return undefined
+  // a call that was lost is waited for until its time is up, which may be longer than a session
+  if (!isCalmButForLeases(view, at - Math.max(ttlMs, 2 * view.tuning.callTimeoutMs), calmUntil)) return undefined
   const isEarly = wasRevoked(view, machine, at)
   if (isEarly && (loss.kind === 'session ended' || loss.kind === 'fleet.joined')) return undefined
   const nothing = isEarly ? 'nothing but the early end of its lease' : 'nothing'

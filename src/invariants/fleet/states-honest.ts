@@ -28,12 +28,19 @@ export const statesHonest: Invariant = {
       if (oldest === undefined) return held(shown.size)
       const { subject, says, since } = oldest
       const so = (at: number): string => `${says}, and that has been so since ${clock(at)}`
-      if (judged.at - since < toleratedMs(view)) return undecided(so(since))
+      if (judged.at < Math.max(since + toleratedMs(view), expiresBy(view, since))) return undecided(so(since))
       const begun =
         eventSince(view, (state) => [...state.mismatches()].some((mismatch) => subjectOf(mismatch) === subject)) ??
         judged
       return violated({ says: `${so(begun.at)}.`, at: judged.at, events: [begun.id] })
     }),
+}
+
+/** The lease of a machine that is gone since then, and its states with it. A new leader of the store gives it a whole lifetime again. */
+function expiresBy(view: View, since: number): number {
+  const { fleet, callTimeoutMs } = view.tuning
+  const renewedAt = Math.max(since, eventsOf(view, 'store.leader').at(-1)?.at ?? 0)
+  return renewedAt + 1000 * (fleet?.ttlSeconds ?? 0) + 2 * callTimeoutMs
 }
 
 /** The next change of the unit would write its state anew, and nobody would know at the end. */
