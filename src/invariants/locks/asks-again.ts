@@ -6,9 +6,9 @@ import { clock } from '../history/clock.ts'
 import { inForce } from '../history/configurations.ts'
 import { toldBy } from '../history/told-by.ts'
 import { eventsAmong } from '../history/kinds.ts'
+import { lateCalls } from '../history/late-calls.ts'
 import type { View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
-import { lateCalls } from '../history/late-calls.ts'
 import { opensAt } from './windows.ts'
 
 type Busy = EventOf<'lock.busy'>
@@ -64,10 +64,11 @@ function* waitsIn(view: View): Generator<{ readonly busy: Busy; readonly until: 
     if (HOLDS_UP.has(event.kind)) staleUntil = event.at + staleMs
     if (event.kind === 'machine.off') outlivedUntil.set(event.machine, event.at + staleMs)
     if (event.kind !== 'lock.busy') continue
-    const isFresh =
+    const isFreshOfServer =
+      isOfServer(event) &&
       event.at > Math.max(staleUntil, outlivedUntil.get(event.by) ?? -Infinity) &&
       lateCalls(view, event.by, event.at - staleMs, event.at).length === 0
-    const isOfDaemon = event.source.startsWith(`${event.by}.`) || (isOfServer(event) && isFresh)
+    const isOfDaemon = event.source.startsWith(`${event.by}.`) || isFreshOfServer
     // who comes after others does not ask while those come first
     if (isOfDaemon && machineOf(view.topology, event.by)?.after === undefined) waiting.set(event.by, event)
   }
