@@ -37,4 +37,10 @@ export function inForce(view: View, spec: MachineSpec, at = Infinity): MachineSp
   })
 }
 
+/** All that it went by between two times, each with the first of those instants at which it did. */
+export function inForceDuring(view: View, spec: MachineSpec, from: number, until: number) {
+  const changes = configurationsOf(view, spec.id).flatMap(({ at }) => (from < at && at <= until ? [at] : []))
+  return [from, ...changes].map((since) => ({ since, configured: inForce(view, spec, since) }))
+}
+
 const isStrategy = (text: string): text is Strategy => (STRATEGIES as readonly string[]).includes(text)

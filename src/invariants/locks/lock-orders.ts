@@ -6,7 +6,7 @@ import { machineOf } from '../../machine/topology.ts'
 import { appliedOf } from '../history/applied.ts'
 import { clock } from '../history/clock.ts'
 import { CLOCK_SLACK_MS, heardBy } from '../history/clock-slack.ts'
-import { inForce } from '../history/configurations.ts'
+import { inForceDuring } from '../history/configurations.ts'
 import { eventsOf } from '../history/kinds.ts'
 import { countWhere } from '../history/timeline.ts'
 import type { AskedOfLock } from '../history/expected.ts'
@@ -41,7 +41,7 @@ export const ordersDone = (view: View): Counted =>
 function groupsOf(view: View, { group, machine, askedAt }: Order): readonly string[] {
   const spec = machine === undefined ? undefined : machineOf(view.topology, machine)
   if (spec === undefined) return [group]
-  return [askedAt - CLOCK_SLACK_MS, askedAt].map((at) => inForce(view, spec, at).group)
+  return inForceDuring(view, spec, askedAt - CLOCK_SLACK_MS, askedAt).map(({ configured }) => configured.group)
 }
 
 /** An operator's commands do not reach a lock that somebody else's server keeps. */

@@ -36,6 +36,17 @@ test('a window that closes before an attempt is over asks for nothing, nor one b
   expect(verdictOn(set.wait(90_000)).kind).toBe('holds')
 })
 
+test('nor does a machine have to begin at once that had a window for a moment', () => {
+  const story = new LockStory(2)
+  story.tell('m0', { kind: 'reboot.asked', machine: 'm0' })
+  for (const window of [{ start: '12:34', length: '1s' }, null]) {
+    story
+      .wait(1)
+      .tell('m0', { kind: 'machine.configured', machine: 'm0', channel: null, strategy: 'etcd-lock', window })
+  }
+  expect(verdictOn(story).kind).toBe('holds')
+})
+
 test('a machine soaks with the slot that it booted with, and not without one', () => {
   const soaking = (story: LockStory) => {
     const machines = story.setting.topology.machines.map((spec) => ({ ...spec, soakMs: 600_000 }))

@@ -4,7 +4,7 @@ import { machineOf, type MachineSpec, strategyOf, hasFleetLock } from '../../mac
 import { hasHours } from '../../machine/window.ts'
 import { isCalm } from '../history/calm.ts'
 import { clock } from '../history/clock.ts'
-import { inForce } from '../history/configurations.ts'
+import { inForce, inForceDuring } from '../history/configurations.ts'
 import { eventsAmong, eventsOf } from '../history/kinds.ts'
 import { memoised } from '../history/memo.ts'
 import { Timeline } from '../history/timeline.ts'
@@ -61,7 +61,7 @@ function* needsOf(view: View, withinMs: number): Generator<Chance> {
     const isPending = at <= (pending.get(machine) ?? -1)
     pending.set(machine, begunAt)
     if (isPending) continue
-    const waits = [at, at + withinMs].some((look) => hasHours(inForce(view, spec, look)))
+    const waits = inForceDuring(view, spec, at, at + withinMs).some(({ configured }) => hasHours(configured))
     const from = waits ? opensAt(view, spec, at, Math.min(begunAt, view.endedAt), withinMs) : at
     if (from === undefined || from + withinMs > view.endedAt) continue
     const until = from + withinMs

@@ -44,6 +44,17 @@ test('its own clock counts, also one that was wrong only for a moment since it b
   expect(granted(set(set(closing().wait(60_000), 60_000), 0)).kind).toBe('violated')
 })
 
+test('so does a window that it was given since it began, even if that has closed too or was taken back', () => {
+  const given = (story: LockStory, start: string) => {
+    const window = { start, length: '1s' }
+    story.tell('m0', { kind: 'machine.configured', machine: 'm0', channel: null, strategy: 'etcd-lock', window })
+    return story.wait(200)
+  }
+  expect(granted(given(closing().wait(60_900), '0:01')).kind).toBe('holds')
+  expect(granted(given(given(closing().wait(60_000), '0:01'), '0:02')).kind).toBe('holds')
+  expect(granted(given(closing().wait(61_100), '0:01')).kind).toBe('violated')
+})
+
 describe('a request that a fault has kept from the FleetLock server', () => {
   const LATE_MS = 60_000
   const lost = (how: object, machine = 'm0') => {

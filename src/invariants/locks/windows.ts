@@ -6,7 +6,7 @@ import type { RebootWindow } from '../../locksmith/window.ts'
 import type { MachineSpec, WindowSpec } from '../../machine/topology.ts'
 import { hasHours, type Hours, localTime, startOf, windowOf, zoneOf } from '../../machine/window.ts'
 import { timesOf } from '../../machine/window-times.ts'
-import { configurationsOf, inForce } from '../history/configurations.ts'
+import { configurationsOf, inForce, inForceDuring } from '../history/configurations.ts'
 import { eventsOf } from '../history/kinds.ts'
 import { memoised } from '../history/memo.ts'
 import { firstOpen, mayRebootWithin } from '../rules/hours.ts'
@@ -55,10 +55,9 @@ const skewsDuring = (view: View, machine: MachineId, from: number, until: number
 export function mayHaveBeenOpen(view: View, spec: MachineSpec, at: number, earlierMs: number): boolean {
   const startsAt = startOf(view.startsAt)
   const skews = skewsDuring(view, spec.id, at - earlierMs, at)
-  return [at, at - earlierMs].some((look) => {
-    const hours = inForce(view, spec, look)
-    if (!hasHours(hours)) return true
-    return skews.some((skewMs) => mayRebootWithin(hours, startsAt + look + skewMs, startsAt + at + skewMs))
+  return inForceDuring(view, spec, at - earlierMs, at).some(({ since, configured }) => {
+    if (!hasHours(configured)) return true
+    return skews.some((skewMs) => mayRebootWithin(configured, startsAt + since + skewMs, startsAt + at + skewMs))
   })
 }
 
