@@ -26,7 +26,7 @@ import { OwnLockWrites } from './own-lock-writes.ts'
 import type { MachineContext, Platform } from './platform.ts'
 import { reboot } from './reboot.ts'
 import { FLEETLOCK_HOST, groupsOf, type Topology } from './topology.ts'
-import type { Tuning } from './tuning.ts'
+import { inFlightMs, serverTimeoutMs, type Tuning } from './tuning.ts'
 import { windowOf } from './window.ts'
 
 export { isGroupName } from '../locksmith/fleetlock/protocol.ts'
@@ -120,12 +120,6 @@ function* untilClosed(when: Parameters<typeof untilOpen>[0]): Program<void> {
   const closesAt = yield* untilOpen(when)
   yield* sleep(closesAt - (yield* wallClock()))
 }
-
-/** An attempt is two calls of the store, and the last begins within half of one. */
-const serverTimeoutMs = ({ callTimeoutMs }: Tuning): number => 3 * callTimeoutMs
-
-/** How long after it was sent a request can still take effect. */
-export const inFlightMs = (tuning: Tuning): number => tuning.callTimeoutMs + serverTimeoutMs(tuning)
 
 function clientOf({ spec, tuning, underway }: MachineContext): FleetLockClient {
   const { callTimeoutMs } = tuning

@@ -38,6 +38,12 @@ export function turnMs({ bootMs, goodAfterMs, callTimeoutMs, lockBackoffMaxMs, r
   return rebootMs + initialMs + fuzzMs + periodicMs + healthWithinMs + (bootTries - 1) * (bootMs + healthWithinMs)
 }
 
+/** How long a FleetLock server works on a request: an attempt is two calls of the store, and the last begins within half of one. */
+export const serverTimeoutMs = ({ callTimeoutMs }: Tuning): number => 3 * callTimeoutMs
+
+/** How long after it was sent a FleetLock request can still take effect. */
+export const inFlightMs = (tuning: Tuning): number => tuning.callTimeoutMs + serverTimeoutMs(tuning)
+
 /** The times of a run on one of its machines. */
 export const timesOn = (tuning: Tuning, { bootMs }: MachineSpec): Tuning =>
   bootMs === undefined ? tuning : { ...tuning, bootMs }

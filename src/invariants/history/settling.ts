@@ -1,7 +1,8 @@
 // The end of settling, where what a cluster must have come to is judged.
 
 import type { Event } from '../../history/event.ts'
-import { turnMs } from '../../machine/tuning.ts'
+import { hasFleetLock } from '../../machine/topology.ts'
+import { inFlightMs, turnMs } from '../../machine/tuning.ts'
 import { undecided } from '../invariant.ts'
 import { eventsOf } from './kinds.ts'
 import type { View } from './view.ts'
@@ -29,5 +30,9 @@ export const UNSETTLED = undecided('the run ended before the cluster had its tim
  * What is wrong at the end must have been wrong for so long: half of the time that settling may take, and never less than a
  * sound machine may need to put it right.
  */
-export const toleratedMs = ({ tuning, topology }: View): number =>
-  Math.max(tuning.settleMs / 2, turnMs(tuning) + Math.max(...topology.machines.map(({ soakMs = 0 }) => soakMs)))
+export function toleratedMs({ tuning, topology }: View): number {
+  const soakMs = Math.max(...topology.machines.map((machine) => machine.soakMs ?? 0))
+  // a client asks for no slot while an unanswered request could still give that back
+  const unansweredMs = hasFleetLock(topology) ? inFlightMs(tuning) : 0
+  return Math.max(tuning.settleMs / 2, turnMs(tuning) + soakMs + unansweredMs)
+}
