@@ -50,6 +50,21 @@ test('a lease that the store ends early costs no unit, whenever between two keep
   expect(new Set(hasty)).toEqual(new Set([ID]))
 })
 
+test.each([20_000, 21_000, 28_000])(
+  'a fence of %i ms before a lease of 30 s ends stays open while all is well',
+  (fenceMs) => {
+    const { tuning, ...rest } = cutOff(0, 0)
+    const steps = [
+      { when: { at: 0 }, do: 'start-unit', machine: 'm0', unit, file: '[Service]\nExecStart=/usr/bin/app\n' },
+      { when: { at: 200_000 }, do: 'list', machine: 'm0', what: 'units' },
+    ] as const
+    const schedule = { ...rest, tuning: { ...tuning, fleet: { ...tuning.fleet!, fenceMs } }, steps }
+    const { judgement, recording } = runTrialNow(simWorld, schedule, reference)
+    expect(judgement.verdict).toBe('holds')
+    expect(recording.events.filter(({ kind }) => kind === 'fleet.fenced')).toEqual([])
+  },
+)
+
 type Failed = (answer: Outcome<unknown> | undefined) => Program<unknown>
 
 /** A keep-alive that has failed comes back as this makes it. */

@@ -133,7 +133,7 @@ export const tuningSchema = z.strictObject({
       agentIntervalMs: ms.describe('How often a machine compares what runs with what the registry says'),
       stopTimeoutMs: ms.describe('How long a unit may take to stop before it is killed'),
       fenceMs: ms.describe(
-        'How long before its lease can end a machine that is cut off kills what may run only once. A lease is renewed when two thirds of it are left: with a fence that long, machines that are well kill their units',
+        'How long before its lease can end a machine that is cut off kills what may run only once. The longer it is, the shorter an outage of the store that machines ride out',
       ),
       drainMs: ms.describe('How long a machine that reboots may take to stop its units'),
       pageKeys: z

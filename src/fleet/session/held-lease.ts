@@ -38,7 +38,7 @@ export function* ensureLease(holder: LeaseHolder, ttlSeconds: number): Program<v
  * lifetime; where no answer came, again after a twelfth, so that one lost answer does not cost the lease.
  * @param callTimeoutMs the longest that one call waits; it waits a sixth of the lifetime at most
  * @param prolonged called after each success, with how long the lease would have been valid still, in milliseconds
- * @param ttlMs the lifetime that its holder goes by, where the store has granted a longer one
+ * @param ttlMs the lifetime that its holder goes by, where that is less than the store has granted
  */
 export function* keepLease(
   lease: HeldLease,
@@ -49,7 +49,7 @@ export function* keepLease(
   const { id } = lease
   const withinMs = Math.min(callTimeoutMs, Math.ceil(ttlMs / 6))
   const everyMs = Math.ceil(ttlMs / 3)
-  let dueAt = Math.ceil(lease.validUntil() - (lease.ttlMs - ttlMs) - (2 / 3) * ttlMs)
+  let dueAt = Math.ceil(lease.validUntil() - lease.ttlMs + ttlMs / 3)
   for (;;) {
     yield* sleepUntil(dueAt)
     const askedAt = yield* now()

@@ -8,7 +8,7 @@ import type { FleetFact } from '../../history/event.ts'
 import { Mailbox } from '../../runtime/mailbox.ts'
 import { firstOf, now, type Program, receive, record, send } from '../../runtime/operation.ts'
 import type { HeldLease, LeaseId } from '../../store/contract.ts'
-import type { FleetConfig } from '../config.ts'
+import type { FleetConfig, FleetTuning } from '../config.ts'
 import { BackOff } from './back-off.ts'
 import { endLease, keepLease, type LeaseHolder } from './held-lease.ts'
 import { register, withdraw } from './registration.ts'
@@ -22,6 +22,15 @@ export const openSession = (config: FleetConfig, memory: SessionMemory): Session
  * can lead: if the one that waits for the id is the last, nobody does.
  */
 const LOST_FOR_LIFETIMES = 2
+
+/**
+ * What a lease is kept alive by. It is asked for when a third of this is over, and that has to be well before the fence closes: with a
+ * long fence, when half of the time until then is.
+ */
+function lifetimeMs({ ttlSeconds, fenceMs }: FleetTuning): number {
+  const ttlMs = 1000 * ttlSeconds
+  return Math.min(ttlMs, 1.5 * (ttlMs - fenceMs))
+}
 
 class LeaseSession implements Session {
   /** The lease under which the machine is registered, once the store has confirmed it. */
@@ -91,7 +100,7 @@ class LeaseSession implements Session {
     for (;;) {
       const lease = remembered ?? (yield* this.#register())
       const prolonged = (leftMs: number) => this.#holds(lease, leftMs - this.#surplusMs(lease))
-      yield* keepLease(lease, this.#config.callTimeoutMs, prolonged, lease.ttlMs - this.#surplusMs(lease))
+      yield* keepLease(lease, this.#config.callTimeoutMs, prolonged, lifetimeMs(this.#config.tuning))
       remembered = undefined
       yield* this.#forget()
       yield* this.#backOff.wait()
