@@ -9,7 +9,7 @@ import { noMemberOn, noMembers } from '../steps/missing.ts'
 import { type CutId, slowLink, timeLink } from '../worlds/world.ts'
 import { duration } from './duration.ts'
 import type { Fault } from './fault.ts'
-import { byHowMuch, LEAST_DELAY_MS, slowed } from './slowed.ts'
+import { byHowMuch, delayOf, LEAST_DELAY_MS, slowed } from './slowed.ts'
 
 export interface SlowLink {
   readonly do: 'slow-link'
@@ -46,7 +46,7 @@ export const slowLinkFault: Fault<SlowLink> = {
         machine: fc.constantFrom(...topology.machines.map((machine) => machine.id)),
         member: fc.constantFrom(...members),
         // a call takes two of them or more: some are answered in time, some are not
-        delayMs: fc.integer({ min: LEAST_DELAY_MS, max: Math.max(LEAST_DELAY_MS, Math.floor(0.6 * callTimeoutMs)) }),
+        delayMs: fc.integer({ min: LEAST_DELAY_MS, max: delayOf(0.6 * callTimeoutMs) }),
         jitterMs: fc.integer({ min: 1, max: callTimeoutMs }),
         forMs: duration(tuning),
       },

@@ -11,7 +11,7 @@ import { type CutId, slowPeers, timePeers } from '../worlds/world.ts'
 import { duration } from './duration.ts'
 import type { Fault } from './fault.ts'
 import { MEMBER_LINKS, noPeer, peersOf } from './isolate-member.ts'
-import { byHowMuch, LEAST_DELAY_MS, slowed } from './slowed.ts'
+import { byHowMuch, delayOf, LEAST_DELAY_MS, slowed } from './slowed.ts'
 
 export interface SlowPeers {
   readonly do: 'slow-peers'
@@ -46,7 +46,7 @@ export const slowPeersFault: Fault<SlowPeers> = {
     const members = membersOf(topology)
     if (members.length < 2) return undefined
     // there and back: seldom longer than members wait for each other's vote
-    const mostMs = Math.max(LEAST_DELAY_MS, Math.floor(0.4 * tuning.electionMs))
+    const mostMs = delayOf(0.4 * tuning.electionMs)
     return fc
       .record({
         ends: fc.shuffledSubarray([...members], { minLength: 2, maxLength: 2 }),

@@ -9,6 +9,9 @@ import { untilSeen } from './observation.ts'
 /** What is less than this could be the host's own slowness. */
 export const LEAST_DELAY_MS = 50
 
+/** A delay of about so long that a step can have, however short the times are that it was worked out from. */
+export const delayOf = (ms: number): number => Math.max(LEAST_DELAY_MS, Math.floor(ms))
+
 export interface SlowedLinks {
   readonly cuts: readonly CutId[]
   readonly how: Slowness

@@ -2,7 +2,7 @@
 // plans by the time at which they are made. Either units change, or the machine reboots again.
 
 import { reboots } from '../actions/ask-reboot.ts'
-import { LEAST_DELAY_MS } from '../faults/slowed.ts'
+import { delayOf } from '../faults/slowed.ts'
 import { firstFleetOf, type MachineSpec, membersOf } from '../machine/topology.ts'
 import { numbersFrom, pickingBy } from './chance.ts'
 import { FEW_MACHINES } from './few-machines.ts'
@@ -65,7 +65,7 @@ export function takenBackAtOnce(
   if (!made || !('at' in made.when) || !first || !second || membersOf(topology).length === 0) return []
   const { machine, unit } = made
   const at = made.when.at + (first === 'start-unit' ? 0 : callTimeoutMs + below(2 * callTimeoutMs))
-  const delayMs = Math.max(LEAST_DELAY_MS, Math.floor(callTimeoutMs / 6))
+  const delayMs = delayOf(callTimeoutMs / 6)
   const order = (verb: typeof first | typeof second, when: Step['when']): Step =>
     verb === 'start-unit' ? { ...made, when } : { when, do: verb, machine, unit }
   const others = firstFleetOf(topology).filter((id) => id !== machine)

@@ -4,7 +4,7 @@
 
 import fc from 'fast-check'
 import { lostCalls } from '../faults/lose-answer.ts'
-import { LEAST_DELAY_MS } from '../faults/slowed.ts'
+import { delayOf } from '../faults/slowed.ts'
 import type { Setting } from '../machine/setting.ts'
 import { membersOf, updatersOf } from '../machine/topology.ts'
 import { DAY_MS } from './duration-text.ts'
@@ -47,7 +47,7 @@ export function interrupted(
             when,
             do: 'slow-link',
             machine,
-            delayMs: Math.max(LEAST_DELAY_MS, Math.ceil(0.7 * callTimeoutMs)),
+            delayMs: delayOf(0.7 * callTimeoutMs),
             forMs,
           }),
         }

@@ -1,7 +1,7 @@
 // Late changes (late-changes-arbitrary.ts) to schedules in which units run.
 
 import { reboots } from '../actions/ask-reboot.ts'
-import { LEAST_DELAY_MS } from '../faults/slowed.ts'
+import { delayOf } from '../faults/slowed.ts'
 import { firstFleetOf, membersOf } from '../machine/topology.ts'
 import { below, inTurn, oneOf } from './chance.ts'
 import { FEW_MACHINES } from './few-machines.ts'
@@ -47,7 +47,7 @@ export function askedElsewhere({ topology, tuning, steps }: Schedule, chance: nu
   const member = members.find((id) => id === machine) ?? members[0]
   if (machine === undefined || member === undefined) return []
   const { when, unit } = made
-  const delayMs = Math.max(LEAST_DELAY_MS, Math.floor(0.4 * tuning.electionMs))
+  const delayMs = delayOf(0.4 * tuning.electionMs)
   const behind = { when, machine: member, forMs: 2 * tuning.callTimeoutMs }
   return [
     below(2, chance, 71) === 0 ? { ...behind, do: 'isolate-member' } : { ...behind, do: 'slow-peers', delayMs },
@@ -204,7 +204,7 @@ export function leavesAtTheLock({ topology, tuning: { callTimeoutMs } }: Schedul
   const machine = oneOf(workers, chance, 98)
   if (machine === undefined || workers.length < 2 || members.length === 0) return []
   const at = below(8 * callTimeoutMs, chance, 99)
-  const delayMs = Math.max(LEAST_DELAY_MS, Math.floor(callTimeoutMs / 6))
+  const delayMs = delayOf(callTimeoutMs / 6)
   return [
     { when: { at }, do: 'slow-link', machine, delayMs, forMs: 2 * callTimeoutMs },
     { when: { at: at + 3 * delayMs }, do: 'ask-reboot', machine },

@@ -3,7 +3,7 @@
 import fc from 'fast-check'
 import { reboots } from '../actions/ask-reboot.ts'
 import { SWITCHED_OFF, WRONG_FILES } from '../actions/configure.ts'
-import { LEAST_DELAY_MS } from '../faults/slowed.ts'
+import { delayOf } from '../faults/slowed.ts'
 import type { Setting } from '../machine/setting.ts'
 import { membersOf, updatersOf } from '../machine/topology.ts'
 import { engineTrouble } from './interrupted-arbitrary.ts'
@@ -70,7 +70,7 @@ export function askedOverEdge(
 ): fc.Arbitrary<readonly Step[]> | undefined {
   const machines = reboots(topology)
   if (edges.length === 0 || machines.length === 0 || membersOf(topology).length === 0) return undefined
-  const delayMs = Math.max(LEAST_DELAY_MS, Math.floor(callTimeoutMs / 3)) // there and back in time, and two calls are needed
+  const delayMs = delayOf(callTimeoutMs / 3) // there and back in time, and two calls are needed
   return fc
     .record({
       machine: fc.constantFrom(...machines),

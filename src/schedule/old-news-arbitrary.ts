@@ -2,7 +2,7 @@
 // Management Controllers, OSDI 2022: stale state). It does harm where something is taken back before they have heard of it.
 
 import { reboots } from '../actions/ask-reboot.ts'
-import { LEAST_DELAY_MS } from '../faults/slowed.ts'
+import { delayOf } from '../faults/slowed.ts'
 import { firstFleetOf, membersOf } from '../machine/topology.ts'
 import { numbersFrom, pickingBy } from './chance.ts'
 import { FEW_MACHINES } from './few-machines.ts'
@@ -25,7 +25,7 @@ export function byOldNews({ topology, tuning, steps }: Schedule, chance: number)
   const through = pick(others)
   if (!fleet || machine === undefined || through === undefined || membersOf(topology).length === 0) return []
   const ttlMs = 1_000 * fleet.ttlSeconds
-  const delayMs = Math.max(LEAST_DELAY_MS, callTimeoutMs) + below(ttlMs)
+  const delayMs = delayOf(callTimeoutMs) + below(ttlMs)
   const at = 2 * callTimeoutMs + below(4 * callTimeoutMs)
   const slow = (id: string, forMs: number): Step => ({
     when: { at },

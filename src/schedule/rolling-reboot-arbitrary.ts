@@ -4,7 +4,7 @@
 
 import { reboots } from '../actions/ask-reboot.ts'
 import { replica } from '../actions/units-arbitrary.ts'
-import { LEAST_DELAY_MS } from '../faults/slowed.ts'
+import { delayOf } from '../faults/slowed.ts'
 import { answersWithinMs } from '../machine/fleet.ts'
 import { firstFleetOf, hasUpdates, membersOf, type Topology } from '../machine/topology.ts'
 import { hasHours } from '../machine/window.ts'
@@ -79,7 +79,7 @@ function troubleOn(
     {
       ...on,
       do: 'slow-watches',
-      delayMs: Math.max(LEAST_DELAY_MS, Math.ceil(callTimeoutMs / 2)) + next(callTimeoutMs),
+      delayMs: delayOf(callTimeoutMs / 2) + next(callTimeoutMs),
     },
     { ...on, do: 'crash-daemon', daemon: 'fleet', forMs: 1 + next(pick([RESTART_MS, slowMs]) ?? 0) },
   ]
