@@ -114,6 +114,27 @@ describe('fleet-settles', () => {
     expect(settled(back)).toMatch(/^m1 is not in the registry/)
   })
 
+  describe('once the last machine whose engine may lead is gone', () => {
+    const oneEngine = () => new FleetStory(2, { m1: { engine: false } })
+    const lost = (story: FleetStory) => story.off('m0', 'power-cut').expire('m0').lose('m0')
+
+    test('nobody is there to give it up, and what runs elsewhere runs on', () =>
+      expect(settled(lost(oneEngine().create(DB).run(DB, 'm1')))).toBe('holds'))
+
+    test('a unit that needs another machine gets none, and the verdict says why', () =>
+      expect(settled(lost(oneEngine().create(DB).run(DB, 'm0')))).toBe(
+        'db.service could run on m1, and no engine is left to put it there: m0 is gone, and every other machine has its engine disabled.',
+      ))
+
+    test('one that reboots as the run ends is not gone', () =>
+      expect(settled(oneEngine().create(DB).off('m0', 'reboot').expire('m0'), 1)).not.toMatch(/no engine is left/))
+
+    test('nor does a unit get a machine where there never was an engine', () =>
+      expect(settled(new FleetStory(2, { m0: { engine: false }, m1: { engine: false } }).create(DB))).toMatch(
+        /^db.service could run on m0, and no engine is left to put it there: every machine has its engine disabled\.$/,
+      ))
+  })
+
   test('says nothing of a cluster without fleet', () => {
     const story = new FleetStory()
     const machines = story.setting.topology.machines.map(({ fleet: _, ...spec }) => spec)

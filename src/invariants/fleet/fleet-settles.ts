@@ -4,6 +4,7 @@ import { eventSince, fleetAtEnd, type Gone, goneAtEnd, judgeAtEnd } from './flee
 import { FleetState } from './fleet-state.ts'
 import { held, type Invariant, undecided, violated } from '../invariant.ts'
 import { clock } from '../history/clock.ts'
+import { leftWithoutEngine } from './no-engine-left.ts'
 import { busyWithItself } from './own-commands.ts'
 import { plainlyWrong } from './plainly-wrong.ts'
 import { everyUnitOf, registryOf } from './registry-history.ts'
@@ -25,6 +26,8 @@ export const fleetSettles: Invariant = {
     judgeAtEnd(view, ({ settle, judged }) => {
       const gone = goneAtEnd(view)
       if (fleetAtEnd(view).firstPending((machine) => gone.has(machine)) === undefined) {
+        const left = leftWithoutEngine(view)
+        if (left !== undefined) return violated({ says: left, at: judged.at, events: [judged.id] })
         const wrong = plainlyWrong(view, { settle, judged })
         return wrong === undefined
           ? held(placeable(view))

@@ -196,8 +196,12 @@ export class FleetState {
     const { machines, leader } = this.snapshot
     const wanted = new Set(present.map(({ id }) => id))
     for (const id of wanted) if (!this.#isRegistered(id)) yield `${id} is not in the registry`
-    for (const id of machines.keys()) if (!wanted.has(id)) yield `${id} is still in the registry`
-    if (present.some(({ engine }) => engine) && !present.some(({ id, engine }) => engine && id === leader?.machine)) {
+    const hasEngine = present.some(({ engine }) => engine)
+    for (const [id, { lost }] of machines) {
+      // it takes an engine to give up a machine whose session has ended
+      if (!wanted.has(id) && (hasEngine || lost !== true)) yield `${id} is still in the registry`
+    }
+    if (hasEngine && !present.some(({ id, engine }) => engine && id === leader?.machine)) {
       yield 'no engine leads'
     }
   }
