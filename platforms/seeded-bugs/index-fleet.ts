@@ -23,6 +23,7 @@ import goodBeforeUnits from './good-before-units.ts'
 import inactiveGlobalCounts from './inactive-global-counts.ts'
 import instancesRefused from './instances-refused.ts'
 import leadForEver from './lead-for-ever.ts'
+import leadsThoughDisabled from './leads-though-disabled.ts'
 import leadStolenUnfenced from './lead-stolen-unfenced.ts'
 import leaderNotFenced from './leader-not-fenced.ts'
 import leavesWithoutAWord from './leaves-without-a-word.ts'
@@ -405,5 +406,11 @@ export const seededFleet: readonly SeededBug[] = [
     seenIn:
       'etcd-io/etcd #15247: leases ended that were kept alive, which a holder may take for the end of all its work',
     atMostSteps: 2,
+  }),
+  ofFleet({
+    platform: leadsThoughDisabled,
+    caughtBy: 'one-leader',
+    seenIn: 'coreos/fleet PR #1263: until then any worker could come to lead',
+    atMostSteps: 0,
   }),
 ]

@@ -30,6 +30,7 @@ import stuckInstance from './stuck-instance.ts'
 import stopsWithoutSafeMode from './stops-without-safe-mode.ts'
 import fallbackCountsAsDone from './fallback-counts-as-done.ts'
 import promotesPastBeta from './promotes-past-beta.ts'
+import promotesUnsigned from './promotes-unsigned.ts'
 import hashNotChecked from './hash-not-checked.ts'
 import triesNotLowered from './tries-not-lowered.ts'
 import goodMarkForgotten from './good-mark-forgotten.ts'
@@ -93,6 +94,12 @@ export const seededUpdates: readonly SeededBug[] = [
     caughtBy: 'promotion-order',
     seenIn: 'nebraska: promotion is pointing a channel at any package',
     atMostSteps: 5,
+  }),
+  ofUpdates({
+    platform: promotesUnsigned,
+    caughtBy: 'signed-where-required',
+    seenIn: 'omacom/omarchy-pkgs #6: a package without a signature could be promoted',
+    atMostSteps: 3,
   }),
   ofUpdates({
     platform: hashNotChecked,

@@ -19,13 +19,13 @@ import { isNewer } from '../updates/version.ts'
 export function askedOfReleases(step: Step): AskedOfReleases | undefined {
   switch (step.do) {
     case 'publish': {
-      const { version, channel } = step
+      const { version, channel, behaviour } = step
       return {
         about: [`${version} on ${channel}`],
         isDone: (catalogue) => hasStood(catalogue, version, channel),
         isInOrder: (catalogue) =>
           CHANNEL_ORDER.indexOf(channel) <= 0 &&
-          isTakenBy(catalogue, version, channel) &&
+          isTakenBy(catalogue, version, channel, behaviour !== 'unsigned') &&
           catalogue.packages.every((each) => isNewer(version, each.version)),
       }
     }
@@ -41,7 +41,7 @@ export function askedOfReleases(step: Step): AskedOfReleases | undefined {
           return (
             hasStood(catalogue, version, before) &&
             isOfferable(release, channel) &&
-            isTakenBy(catalogue, version, channel) &&
+            isTakenBy(catalogue, version, channel, release.signature !== undefined) &&
             !passesFloor
           )
         },
@@ -84,7 +84,7 @@ export function askedOfReleases(step: Step): AskedOfReleases | undefined {
           groupOf(catalogue, track) !== undefined &&
           (policy.officeHours !== true || (policy.timeZone ?? '') !== '') &&
           policy.timeZone !== '' &&
-          policy.requireSignature !== true,
+          (policy.requireSignature !== true || catalogue.packages.every(({ signature }) => signature !== undefined)),
       }
     }
     case 'add-channel': {
@@ -109,10 +109,10 @@ const isSameSet = (some: readonly string[], others: readonly string[]): boolean 
 const hasStood = (catalogue: Catalogue, version: string, channel: string): boolean =>
   channelOf(catalogue, channel)?.stood.includes(version) === true
 
-/** The channel is there, points at nothing newer, and takes releases that are not signed. */
-function isTakenBy(catalogue: Catalogue, version: string, channel: string): boolean {
+/** The channel is there, points at nothing newer, and requires no signature that the release lacks. */
+function isTakenBy(catalogue: Catalogue, version: string, channel: string, isSigned: boolean): boolean {
   const target = channelOf(catalogue, channel)
-  if (target === undefined || strictGroupOf(catalogue, channel) !== undefined) return false
+  if (target === undefined || (!isSigned && strictGroupOf(catalogue, channel) !== undefined)) return false
   return target.version === null || isNewer(version, target.version)
 }
 

@@ -65,6 +65,7 @@ const BEGINS_WITH: Readonly<Record<string, Is>> = {
   'withdrawn-not-offered': written((key) => key === CATALOGUE_KEY),
   'bad-release-not-retried': kind('slot.written'),
   'promotion-order': written((key) => key === CATALOGUE_KEY),
+  'signed-where-required': written((key) => key === CATALOGUE_KEY),
   'rollout-rate': written((key) => key.startsWith(INSTANCES_PREFIX)),
   'rollout-honest': kind('update.installed'),
   'stopped-by-policy': kind('rollout.stopped'),

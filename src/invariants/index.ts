@@ -67,6 +67,7 @@ import { placedWherePossible } from './fleet/placed-where-possible.ts'
 import { payloadFetchedAgain } from './updates/payload-fetched-again.ts'
 import { placementRespected } from './fleet/placement-respected.ts'
 import { promotionOrder } from './updates/promotion-order.ts'
+import { signedWhereRequired } from './updates/signed-where-required.ts'
 import { putToTheTest } from './put-to-the-test.ts'
 import { rebootHoldsLock } from './locks/reboot-holds-lock.ts'
 import { rebootInWindow } from './locks/reboot-in-window.ts'
@@ -141,6 +142,7 @@ export const invariants: readonly Invariant[] = [
   withdrawnNotOffered,
   badReleaseNotRetried,
   promotionOrder,
+  signedWhereRequired,
   releasesKept,
   rolloutRate,
   offersCounted,

@@ -15,11 +15,12 @@ import { releasesKept } from './updates/releases-kept.ts'
 import { rolloutHonest } from './updates/rollout-honest.ts'
 import { rolloutLogged } from './updates/rollout-logged.ts'
 import { rolloutReadable } from './updates/rollout-readable.ts'
+import { signedWhereRequired } from './updates/signed-where-required.ts'
 import { stoppedByPolicy } from './updates/stopped-by-policy.ts'
 
 /** They need what the update server keeps, or are about what seatrial itself sees to where the server is somebody else's. */
 const OF_OUR_UPDATE_SERVER: readonly string[] = [
-  ...[promotionOrder, releasesKept, offersCounted, grantedOnce, machinesKnown, deniedWithReason],
+  ...[promotionOrder, signedWhereRequired, releasesKept, offersCounted, grantedOnce, machinesKnown, deniedWithReason],
   ...[rolloutHonest, rolloutLogged, rolloutReadable, finishedMeansAll, failedRolloutStopped, stoppedByPolicy],
 ].map(({ id }) => id)
 

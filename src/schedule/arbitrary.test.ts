@@ -10,6 +10,8 @@ import { QUICK, QUICK_FLEET, QUICK_UPDATES, REALISTIC, type Tuning } from '../ma
 import { compareVersions } from '../updates/version.ts'
 import { cluster, scheduleArbitrary } from './arbitrary.ts'
 import { isFault } from './kinds.ts'
+import { type JsonSchema, jsonSchemaOf } from './schema-walk.ts'
+import { topologySchema } from './setting-schema.ts'
 import type { Schedule, Step } from './schedule.ts'
 
 const of = <K extends Step['do']>({ steps }: Schedule, kind: K) =>
@@ -198,14 +200,42 @@ describe('drawn schedules', () => {
     )
   })
 
-  test('every kind of step that does something is drawn', () => {
+  test('every kind of step that does something is drawn, and every field of one', () => {
     // clusters in which every kind is applicable, and so many that each is drawn a dozen times
     const applicable = scheduleArbitrary({ pace: 'mixed', updates: 'always', fleet: 'always' })
     const drawn = fc.sample(applicable, { seed: 1, numRuns: 2_000 })
+    const steps = drawn.flatMap((schedule) => schedule.steps)
+    const missing = Object.values({ ...actions, ...faults }).flatMap((kind) => {
+      const ofItsKind = steps.filter((step) => step.do === kind.do)
+      return neverGiven(jsonSchemaOf(kind.schema), ofItsKind, kind.do)
+    })
+    expect(missing.filter((field) => !field.startsWith('wait.'))).toEqual([])
     const kinds = new Set(drawn.flatMap(({ steps }) => steps.map((step) => step.do)))
     expect([...kinds, 'wait'].toSorted()).toEqual(Object.keys({ ...actions, ...faults }).toSorted())
   })
 })
+
+test('every field of a machine is drawn, but for its image', () => {
+  const drawn = fc.sample(scheduleArbitrary({ turns: true }), { seed: 1, numRuns: 3_000 })
+  const machines = drawn.flatMap(({ topology }) => topology.machines)
+  const schema = jsonSchemaOf(topologySchema.shape.machines.element)
+  expect(neverGiven(schema, machines, 'machine')).toEqual(['machine.image'])
+})
+
+/** The fields of a schema, also those within others, that none of these values has. */
+function neverGiven(schema: JsonSchema, values: readonly unknown[], path: string): readonly string[] {
+  if (values.length === 0 && path.includes('.')) return [path]
+  return [schema, ...(schema.anyOf ?? [])].flatMap(({ properties = {} }) =>
+    Object.entries(properties).flatMap(([field, inner]) => {
+      const given = values.map((value) => (value as Record<string, unknown> | null)?.[field])
+      return neverGiven(
+        inner,
+        given.filter((value) => value !== undefined),
+        `${path}.${field}`,
+      )
+    }),
+  )
+}
 
 test('units of the samples need not run, and those of a person are to', () => {
   const drawn = (units?: Units): readonly Schedule[] =>

@@ -11,6 +11,7 @@ import { hasHours } from '../machine/window.ts'
 import { barrageArbitrary } from './barrage-arbitrary.ts'
 import { policed } from './calendar-arbitrary.ts'
 import { withChannels } from './channels-arbitrary.ts'
+import { withDisabledEngines } from './disabled-engine-arbitrary.ts'
 import { withFleet, withFleetTimesIfNeeded, withHabits, withNeededLoaded, withoutDuty } from './fleet-arbitrary.ts'
 import { withTimeForFloors } from './left-behind-arbitrary.ts'
 import { withLateChanges } from './late-changes-arbitrary.ts'
@@ -138,7 +139,8 @@ function schedulesOf(options: ScheduleOptions): fc.Arbitrary<Schedule> {
     ? hasFleet(topology) && !hasUpdates(topology)
     : options.fleet === 'always' && options.updates !== 'always'
   const ofEveryKind = mayBeCalm ? fc.oneof({ weight: 7, arbitrary: storms }, fc.noBias(calmDays)) : storms
-  const drawn = maxSteps === undefined ? ofEveryKind : stories
+  const whole = maxSteps === undefined ? ofEveryKind : stories
+  const drawn = topology ? whole : whole.map(withDisabledEngines)
   return units === SAMPLE_UNITS ? drawn.map(withNeededLoaded).map(withHabits).map(withoutDuty) : drawn // a person's own units are to run as they are
 }
 

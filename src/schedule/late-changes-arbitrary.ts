@@ -39,6 +39,7 @@ import { keptClosed, regrouped } from './regrouped-arbitrary.ts'
 import { delayed } from './releases-arbitrary.ts'
 import type { Schedule, Step } from './schedule.ts'
 import { contradicted, otherWindow, relabelled, withdrawnAfterAll } from './second-thoughts-arbitrary.ts'
+import { signaturesRequired } from './signatures-arbitrary.ts'
 import { stoppedAtRest } from './stopped-at-rest-arbitrary.ts'
 import { turnedAway } from './turned-away-arbitrary.ts'
 import { RESTART_MS, waysIn } from './ways.ts'
@@ -111,6 +112,7 @@ const STORIES: readonly (readonly [Story, Share])[] = [
   [restartedMeanwhile, (chance, schedule) => hasFleet(schedule.topology) && oneIn(8, 50, 2)(chance, schedule)],
   [(schedule, chance) => afterBadRelease(schedule, scattered(chance + 61)), publishing(oneIn(2, 60))],
   [withdrawnAfterAll, publishing(oneIn(6, 60, 1))],
+  [signaturesRequired, publishing(oneIn(12, 60, 5))],
   [failsAfterOthers, lots(5)],
   [contradicted, oneIn(6, 60, 3)],
   [otherWindow, lots(9)],

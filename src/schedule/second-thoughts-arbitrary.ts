@@ -5,13 +5,16 @@ import { endOf } from '../actions/publish.ts'
 import { nextVersion } from '../actions/versions.ts'
 import { firstFleetOf } from '../machine/topology.ts'
 import { turnMs } from '../machine/tuning.ts'
-import { below, oneOf } from './chance.ts'
+import { below, inTurn, oneOf } from './chance.ts'
 import { delayed } from './releases-arbitrary.ts'
 import type { Schedule, Step, When } from './schedule.ts'
 
-/** A machine is put into a zone, gets a second key, and is put into another zone or into none. */
+/**
+ * A machine is put into a zone, gets a second key, and is put into another zone or into none. Every second time another machine is
+ * asked for that, and mostly the one that it is about is off for a part of it.
+ */
 export function relabelled({ topology, tuning: { callTimeoutMs } }: Schedule, chance: number): readonly Step[] {
-  const machine = oneOf(firstFleetOf(topology), chance, 81)
+  const [machine, through] = inTurn(firstFleetOf(topology), chance, 81)
   if (machine === undefined) return []
   const [first, last] = oneOf(ZONES_IN_TURN, chance, 82) ?? ['a', null]
   const from = below(4 * callTimeoutMs, chance, 83)
@@ -20,10 +23,14 @@ export function relabelled({ topology, tuning: { callTimeoutMs } }: Schedule, ch
     { key: 'rack', value: '1' },
     { key: 'zone', value: last },
   ]
-  return changes.map((change, index) => ({
+  const isFromAfar = through !== undefined && below(2, chance, 111) === 0
+  const steps = changes.map((change, index): Step => ({
     when: { at: from + 2 * index * callTimeoutMs },
-    ...{ do: 'set-metadata', machine, ...change },
+    ...{ do: 'set-metadata', machine, ...(isFromAfar && { through }), ...change },
   }))
+  if (!isFromAfar || below(4, chance, 112) === 0) return steps
+  const [at, forMs] = [from + below(4 * callTimeoutMs, chance, 113), 1 + below(8 * callTimeoutMs, chance, 114)]
+  return [...steps, { when: { at }, do: 'power-cut', machine, forMs }]
 }
 
 const ZONES_IN_TURN = [

@@ -34,7 +34,16 @@ export function plainFleet(search: Search): void {
   const alike = topology.machines.map((machine) =>
     machine.fleet === undefined ? machine : { ...machine, fleet: { metadata: {} } },
   )
-  search.try({ ...best, topology: { machines: alike } })
+  if (search.try({ ...best, topology: { machines: alike } })) return
+  if (topology.machines.some(({ fleet }) => fleet?.engine === false)) {
+    search.try({ ...best, topology: { machines: topology.machines.map(withItsEngine) } })
+  }
+}
+
+function withItsEngine(machine: MachineSpec): MachineSpec {
+  if (machine.fleet === undefined) return machine
+  const { engine: _, ...fleet } = machine.fleet
+  return { ...machine, fleet }
 }
 
 /** No unit asks for metadata, on a plain cluster: a zone was often only a way to have few machines to choose from. */

@@ -38,7 +38,7 @@ import {
 } from './stories.ts'
 import { dropChunks, dropPairs, dropSingles, otherOrders, plainFields, plainKinds, plainPlaces } from './steps.ts'
 import { eachSecond, plainDelays, plainInstants, plainLengths } from './times.ts'
-import { configuredAlready, plainChannels, plainVersions, withoutPromotions } from './updates.ts'
+import { configuredAlready, onePromotion, plainChannels, plainVersions, withoutPromotions } from './updates.ts'
 import { plainWindows } from './windows.ts'
 
 export interface Minimised {
@@ -164,7 +164,7 @@ function stagesFor(keepTopology: boolean, keepFiles: boolean): readonly Stage[] 
     [
       unitsFirst,
       dropSingles,
-      ...ofCluster(configuredAlready, dropMachines, plainMachines),
+      ...ofCluster(configuredAlready, onePromotion, dropMachines, plainMachines),
       plainVersions,
       ...ofFiles(withoutZones, plainUnits),
       (search) => plainFields(search, keepFiles),

@@ -42,6 +42,23 @@ export function withoutPromotions(search: Search): void {
   search.try({ ...best, topology: { machines }, steps: others })
 }
 
+/** Where it takes a promotion, one may do: what happened on stable happens on beta. */
+export function onePromotion(search: Search): void {
+  const { best } = search
+  if (!best.steps.some((step) => step.do === 'promote' && step.channel === 'stable')) return
+  const earlier = (channel: string): string => (channel === 'stable' ? 'beta' : channel)
+  const machines = best.topology.machines.map((machine) =>
+    machine.channel === undefined ? machine : { ...machine, channel: earlier(machine.channel) },
+  )
+  const steps = best.steps.flatMap((step): readonly Step[] => {
+    if (step.do === 'promote') return step.channel === 'beta' ? [] : [{ ...step, channel: earlier(step.channel) }]
+    if (step.do === 'set-policy') return [{ ...step, track: earlier(step.track) }]
+    if (step.do === 'blacklist') return [{ ...step, channels: [...new Set(step.channels.map(earlier))] }]
+    return step.do === 'configure' && step.channel ? [{ ...step, channel: earlier(step.channel) }] : [step]
+  })
+  search.try({ ...best, topology: { machines }, steps })
+}
+
 /** A machine has from the beginning what a step configures. */
 export function configuredAlready(search: Search): void {
   for (const step of search.best.steps) {

@@ -1,4 +1,5 @@
 import { jobKey } from '../../fleet/registry/keys.ts'
+import { machineOf } from '../../machine/topology.ts'
 import { countWhere } from '../history/timeline.ts'
 import { each, type Invariant, violated } from '../invariant.ts'
 import { eventsOf } from '../history/kinds.ts'
@@ -27,12 +28,22 @@ export const oneLeader: Invariant = {
       const [did, led] = [DID[kind], leader === undefined ? 'nobody' : `that of ${leader}`]
       return { says: `The engine of ${engine} ${did} ${unit} at ${clock(at)}, while ${led} led.`, at, events: [id] }
     })
-    const wrong = verdict.kind === 'holds' ? (writtenUnled(view) ?? notWritten(view)) : undefined
+    const wrong =
+      verdict.kind === 'holds' ? (ledThoughDisabled(view) ?? writtenUnled(view) ?? notWritten(view)) : undefined
     return wrong ? violated(wrong) : verdict
   },
 }
 
 const DID = { 'unit.placed': 'placed', 'unit.displaced': 'displaced' } as const
+
+function ledThoughDisabled(view: View): Violation | undefined {
+  const led = eventsOf(view, 'engine.leads').find(
+    (event) => machineOf(view.topology, toldBy(event))?.fleet?.engine === false,
+  )
+  if (led === undefined) return undefined
+  const says = `${toldBy(led)} took the lead at ${clock(led.at)}, though its engine is disabled.`
+  return { says, at: led.at, events: [led.id] }
+}
 
 /** An engine that takes a refused write for done goes on from a placement that the store does not have. */
 function notWritten(view: View): Violation | undefined {

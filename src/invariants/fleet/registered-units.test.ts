@@ -129,6 +129,13 @@ describe('one-leader', () => {
       /^The engine of m0 placed db\.service at 00:00\.0, while that of m1 led\.$/,
     ))
 
+  test('is violated by the lead of a machine whose engine is disabled', () =>
+    breaks(
+      new FleetStory(2, { m1: { engine: false } }).lead('m1'),
+      'one-leader',
+      /^m1 took the lead at 00:00\.0, though its engine is disabled\.$/,
+    ))
+
   test('is violated by one that takes a unit away while nobody leads', () => {
     const story = new FleetStory().create(DB).place(DB, 'm0').set(DB, 'inactive')
     story.txn(['/_coreos.com/fleet/lease/engine-leader', undefined])

@@ -47,6 +47,26 @@ describe('channel-version', () => {
   })
 })
 
+describe('signed-where-required', () => {
+  const strict = (track: string) => offered().policy({ requireSignature: true }, track)
+  const unsigned = (story: Story) =>
+    story.offer({ ...story.catalogue, packages: story.catalogue.packages.map(({ signature: _, ...rest }) => rest) })
+
+  test('is violated by a channel that points at a release without a signature', () =>
+    breaks(
+      unsigned(strict('alpha')),
+      'signed-where-required',
+      /alpha points at 2\.0\.0, which has no signature, though the policy of alpha requires one\.$/,
+    ))
+
+  test('holds for one that is signed, or on another channel, and has nothing to judge without such a group', () => {
+    const on = (story: Story) => about(story.judged(), 'signed-where-required')
+    expect(on(strict('alpha'))).toEqual({ kind: 'holds', judged: 1 })
+    expect(on(unsigned(strict('beta')))).toEqual({ kind: 'holds', judged: 2 })
+    expect(on(unsigned(offered()))).toEqual({ kind: 'holds', judged: 0 })
+  })
+})
+
 describe('promotion-order', () => {
   const edited = (story: Story, name: string, version: string) => {
     const stood = channelOf(story.catalogue, name)?.stood ?? []
