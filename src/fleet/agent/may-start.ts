@@ -3,7 +3,7 @@
 import { conflictBetween } from '../x-fleet/conflicts.ts'
 import type { ManagedUnit } from '../manager/manager.ts'
 import { standingOf } from '../placement/cluster.ts'
-import { startedBy } from '../placement/ties.ts'
+import { startedBy, tiesOf } from '../placement/ties.ts'
 import type { Snapshot } from '../snapshot.ts'
 import type { Unit, UnitName } from '../unit.ts'
 import { isAtRest } from './current.ts'
@@ -45,9 +45,21 @@ export function whyNotYet(unit: Unit, memory: AgentMemory, context: StartContext
     if (obstacleTo(wanted, context, memory)) return true
     return !wanted.requirements.global && memory.claims.get(name)?.hash !== wanted.hash
   }
-  const behind = [...startedBy(unit, context.toBeHere)].find(isBehind)
-  return behind && `${behind}, which may be started with it, may not run yet`
+  const started = [...startedBy(unit, context.toBeHere)]
+  const behind = started.find(isBehind)
+  if (behind !== undefined) return `${behind}, which may be started with it, may not run yet`
+  const missing = fileAwaited([unit, ...started.flatMap((name) => context.toBeHere(name) ?? [])], memory, context)
+  return missing && `the file of ${missing}, which it needs, is not there`
 }
+
+/** A unit that one of these needs, and whose file is yet to come. systemd starts none for `Requisite=`, and wants to know it all the same. */
+const fileAwaited = (starting: readonly Unit[], memory: AgentMemory, { units, toBeHere }: StartContext) =>
+  starting
+    .flatMap((unit) => tiesOf(unit).needs)
+    .find((name) => {
+      const [here, wanted] = [units.find((each) => each.name === name), toBeHere(name)]
+      return wanted !== undefined && !isLoaded(memory, here, wanted.hash)
+    })
 
 /** The one reason that the agent can do something about: it asks for the claim. */
 export const NO_CLAIM = 'its claim is not held'
