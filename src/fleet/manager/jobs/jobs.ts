@@ -199,7 +199,7 @@ export class Jobs {
   *#breakCycle(): Program<void> {
     if (this.#looking === 'again' || [...this.#jobs.values()].some(({ began }) => began)) return
     const [first] = this.#jobs.values()
-    if (!first || first.unit.run.sub === 'auto-restart') return
+    if (!first || (first.kind === 'start' && first.unit.run.sub === 'auto-restart')) return
     this.#looking = 'again'
     yield* this.#begin(first)
   }
