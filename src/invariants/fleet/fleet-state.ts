@@ -2,6 +2,7 @@
 // that it can be kept while a run goes on.
 
 import type { Event, EventOf, MachineId } from '../../history/event.ts'
+import { tiesOf } from '../../fleet/manager/read/ties.ts'
 import { concernedBy } from '../../fleet/placement/concerns.ts'
 import { Planner } from '../../fleet/placement/planner.ts'
 import { decodeMachine } from '../../fleet/registry/codecs.ts'
@@ -47,6 +48,7 @@ export class FleetState {
   readonly #shown = new ShownUnits((id, host) => this.#isOfAnother(id, host))
   readonly #processes: UnitProcesses
   readonly #records = new UnitRecords()
+  readonly #rivals = new Set<string>()
 
   /** @param registry replays the store's writes; a caller that knows the registry already passes its own */
   constructor(topology: Topology, registry: Registry = new JudgedRegistry()) {
@@ -73,6 +75,7 @@ export class FleetState {
     switch (event.kind) {
       case 'unit.state':
         this.#shown.see(event, toldBy(event))
+        this.#noteRivalsOf(event.unit)
         return true
       case 'fleet.started':
       case 'machine.off':
@@ -84,6 +87,12 @@ export class FleetState {
       default:
         return ofProcesses
     }
+  }
+
+  #noteRivalsOf(name: string): void {
+    const { jobs } = this.snapshot
+    const unit = jobs.get(name)?.unit
+    for (const other of unit ? tiesOf(unit).rivals : []) if (jobs.has(other)) this.#rivals.add(name).add(other)
   }
 
   /** Another machine is registered under this id, and what is shown of it is shown there. */
@@ -241,8 +250,8 @@ export class FleetState {
   }
 
   #pendingOn(id: MachineId): Generator<string> {
-    const [processes, records] = [this.#processes, this.#records]
-    return pendingOn({ snapshot: this.snapshot, shown: this.#shown.all.get(id), processes, records }, id)
+    const [processes, records, rivals] = [this.#processes, this.#records, this.#rivals]
+    return pendingOn({ snapshot: this.snapshot, shown: this.#shown.all.get(id), processes, records, rivals }, id)
   }
 }
 

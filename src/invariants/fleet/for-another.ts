@@ -7,7 +7,7 @@ import { eventsOf } from '../history/kinds.ts'
 import { memoised } from '../history/memo.ts'
 import { Timeline } from '../history/timeline.ts'
 import type { View } from '../history/view.ts'
-import { conditionOf } from '../rules/conditions.ts'
+import { shutsOut } from '../rules/ties.ts'
 import { tiesOf } from '../../fleet/manager/read/ties.ts'
 import { placeOf, statesAt } from './by-subject.ts'
 import { everyUnitOf, heardSince, unitOf, versionsDuring } from './registry-history.ts'
@@ -24,23 +24,24 @@ export function isStoppedForAnother(view: View, { unit: name, machine, hash, at 
   const since = waitedSince(view, machine, name, at)
   const near = statesAt(view, machine).between(since - lagMs, at + lagMs + (view.tuning.fleet?.stopTimeoutMs ?? 0))
   const followed = followedBy(view, unit)
-  const unseen = unseenRivals(view, unit)
+  const rivals = rivalsOf(view, unit)
   for (const other of near) {
     if (other.unit === name) continue
-    const isRunning = other.active === 'active'
-    const isUp = isRunning || other.active === 'activating' || unseen.has(other.unit)
-    if (isUp && shutsOut(unit, unitOf(view, other.unit, other.hash))) return true
-    if (!isRunning && followed.has(other.unit)) return true // as it restarts, what follows it does too
+    if (rivals.has(other.unit) && shutsOut(unit, unitOf(view, other.unit, other.hash))) return true
+    if (other.active !== 'active' && followed.has(other.unit)) return true // as it restarts, what follows it does too
   }
-  const silent = new Set([...followed, ...unseen])
+  const silent = new Set([...followed, ...rivals])
   return silent.size > 0 && wasCalledOff(view, silent, since, at)
 }
 
-/** systemd stops a rival before it looks at a unit's conditions, and one that does not meet them is never seen to start. */
-const unseenRivals = (view: View, unit: Unit): ReadonlySet<string> =>
-  new Set(conditionalUnits(view).flatMap((other) => (shutsOut(unit, other) ? [other.name] : [])))
+/**
+ * systemd stops a unit as soon as the start of its rival is ordered. That need never be seen to start: it may wait for others, lack
+ * one that it needs, or not meet its conditions.
+ */
+const rivalsOf = (view: View, unit: Unit): ReadonlySet<string> =>
+  new Set([...tiesOf(unit).rivals, ...withRivals(view).flatMap((other) => (shutsOut(unit, other) ? other.name : []))])
 
-const conditionalUnits = memoised((view) => everyUnitOf(view).filter((unit) => conditionOf(unit) !== undefined))
+const withRivals = memoised((view) => everyUnitOf(view).filter((unit) => tiesOf(unit).rivals.length > 0))
 
 /** Since when other units of the machine had been stopping, one after the other, as the stop of this one began. */
 function waitedSince(view: View, machine: MachineId, name: string, at: number): number {
@@ -95,7 +96,3 @@ function followedBy(view: View, unit: Unit): ReadonlySet<string> {
 }
 
 const filesByName = memoised((view) => Map.groupBy(everyUnitOf(view), ({ name }) => name))
-
-/** `Conflicts=` in the section for systemd, of either. */
-const shutsOut = (one: Unit, other: Unit | undefined): boolean =>
-  other !== undefined && (tiesOf(one).rivals.includes(other.name) || tiesOf(other).rivals.includes(one.name))

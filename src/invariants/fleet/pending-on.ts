@@ -21,6 +21,8 @@ export interface KnownOfUnits {
   readonly shown: ReadonlyMap<string, Shown> | undefined
   readonly processes: UnitProcesses
   readonly records: UnitRecords
+  /** Units that systemd stops when another one starts, which is in the cluster or was. */
+  readonly rivals: ReadonlySet<string>
 }
 
 /** Each as half a sentence. */
@@ -90,7 +92,7 @@ interface Circumstances {
 }
 
 function pendingFor(
-  { snapshot, processes, records }: KnownOfUnits,
+  { snapshot, processes, records, rivals }: KnownOfUnits,
   { unit, targetState }: DesiredUnit,
   id: MachineId,
   state: Shown | undefined,
@@ -110,12 +112,12 @@ function pendingFor(
   if (isAtRest(state) && hasHadItsTurn(records, state) && conditionOf(unit) !== undefined) return undefined
   if (isAtRest(state) && processes.isFenced(id, name)) return `${name} was killed on ${id}, and not started again`
   if (!isUnusable(state) && isAtRest(state) && !wasRefused(records, state)) {
-    const isFollower = tiesOf(unit).follows.length > 0
-    // one that follows another may have been stopped with that before it had a main process
-    if (!processes.hasRun(id, name) && !(isFollower && hasHadItsTurn(records, state)))
+    const givesWay = tiesOf(unit).follows.length > 0 || rivals.has(name)
+    // it may have been stopped for another before it had a main process
+    if (!processes.hasRun(id, name) && !(givesWay && hasHadItsTurn(records, state)))
       return `${name} was never started on ${id}`
-    // one that follows another may have been stopped with that, and its machine never heard of the order
-    if (processes.wasStopped(id, name) && !isFollower) return `${name} was stopped on ${id}, and not started again`
+    // or afterwards, and its machine never heard of the order
+    if (processes.wasStopped(id, name) && !givesWay) return `${name} was stopped on ${id}, and not started again`
   }
   return isRunning(state) && !processes.runs(id, name) ? `${name} is said to run on ${id}, and does not` : undefined
 }

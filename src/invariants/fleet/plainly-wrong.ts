@@ -1,9 +1,10 @@
 // What is plainly wrong in a cluster that has come to rest: a unit is not where it is to be, or is where it may not stay. The
 // reference's own placement is asked for all that is less plain; but a mistake in there could have it say that no unit is to run.
 
+import { tiesOf } from '../../fleet/manager/read/ties.ts'
 import type { Job, Snapshot } from '../../fleet/snapshot.ts'
 import type { EventOf, MachineId } from '../../history/event.ts'
-import { failedOn, offOf, placeByFleetId, placeOf, statesOn, timelinesOf } from './by-subject.ts'
+import { failedOn, offOf, placeByFleetId, placeOf, statesAt, statesOn, timelinesOf } from './by-subject.ts'
 import { fleetAtEnd } from './fleet-at-end.ts'
 import type { FleetState } from './fleet-state.ts'
 import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
@@ -11,7 +12,7 @@ import { cameToRest, type Settling } from '../history/settling.ts'
 import type { View } from '../history/view.ts'
 import { hasPlaceFor, isPlain, isToHavePlace } from './places.ts'
 import { hasItsMetadata, isReplacedBy } from '../rules/units.ts'
-import { registryDuring, sharesId } from './registry-history.ts'
+import { heardSince, registryDuring, sharesId, unitOf } from './registry-history.ts'
 import { wantedOn } from './wanted-on.ts'
 
 /** As half a sentence; undefined: nothing, or the cluster has not come to rest. */
@@ -70,11 +71,23 @@ export function heldBack(view: View, registry: Snapshot, at: number): string | u
   return undefined
 }
 
-/** One that is to run there needed it, from before it failed until then. */
-const wasOnCall = (view: View, failed: EventOf<'unit.state'>, at: number): boolean =>
-  registryDuring(view, failed.at, at).every(
+/**
+ * One that is to run there needed it, from before it failed until then. A unit that its machine stops, by what the registry said a
+ * moment ago, has its `OnSuccess=` started all the same: that is rightly held back.
+ */
+function wasOnCall(view: View, failed: EventOf<'unit.state'>, at: number): boolean {
+  const from = wasCalledByAnEnd(view, failed) ? heardSince(view, failed.at) : failed.at
+  return registryDuring(view, from, at).every(
     (then) => wantedOn(then, { ...failed, hash: failed.hash ?? '' }) === 'on call',
   )
+}
+
+/** Just then a unit came to rest on its machine that names it. */
+const wasCalledByAnEnd = (view: View, { unit, machine, at }: EventOf<'unit.state'>): boolean =>
+  [...statesAt(view, machine).between(at - CLOCK_SLACK_MS, at + CLOCK_SLACK_MS)].some((other) => {
+    const file = other.active === 'inactive' ? unitOf(view, other.unit, other.hash) : undefined
+    return file !== undefined && tiesOf(file).starts.includes(unit) && !tiesOf(file).needs.includes(unit)
+  })
 
 const upsOn = timelinesOf('unit.up', placeByFleetId)
 

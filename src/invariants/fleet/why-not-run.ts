@@ -3,9 +3,11 @@
 import type { EventOf } from '../../history/event.ts'
 import { eventsOf } from '../history/kinds.ts'
 import type { View } from '../history/view.ts'
-import { byFleetId } from './by-subject.ts'
+import { shutsOut } from '../rules/ties.ts'
+import { byFleetId, statesAt } from './by-subject.ts'
 import { isOwnEnd } from './copies.ts'
 import type { Stay } from './has-run.ts'
+import { unitOf } from './registry-history.ts'
 
 /**
  * The half of a sentence that follows the unit's name.
@@ -18,14 +20,18 @@ export function whyNotRun(view: View, unit: string, stay?: Stay): string {
       (event.at >= stay.since && 'machine' in event && (byFleetId(event, view) ?? event.machine) === stay.machine))
   const last = <K extends (typeof WITNESSES)[number]>(kind: K): EventOf<K> | undefined =>
     eventsOf(view, kind).findLast(counts)
-  const failed = last('unit.failed')
+  const [failed, shown] = [last('unit.failed'), last('unit.state')]
+  // a command that is stopped half-way counts as a failure
+  const rival = shown && (failed?.result ?? 'signal') === 'signal' ? rivalOf(view, shown) : undefined
+  if (shown && rival !== undefined) {
+    return `had to give way to ${rival} on ${shown.machine}: Conflicts= under [Unit] has systemd stop one of them, and only under [X-Fleet] keeps them apart`
+  }
   if (failed) return failedWords(failed)
   const task = last('unit.task-failed')
   if (task && stay) return `could not be started on ${task.machine} (${task.why})`
   if (task) return `has not run: ${task.machine} could not ${task.task} it (${task.why})`
   const ended = last('unit.down')
   if (ended && isOwnEnd(ended)) return `ended by itself on ${ended.machine}: ${ended.how}`
-  const shown = last('unit.state')
   if (shown?.active === 'active') return `runs on ${shown.machine} and has not answered`
   if (ended && stay) return `was stopped on ${ended.machine}, as with a unit that it is bound to, and not started again`
   if (ended) return `was stopped on ${ended.machine} before it had run or answered`
@@ -36,6 +42,17 @@ export function whyNotRun(view: View, unit: string, stay?: Stay): string {
   const homeless = last('unit.unplaceable')
   if (homeless) return `has not run: no machine can take it (${reasons(homeless.why)})`
   return 'has not run: no machine was to run it'
+}
+
+/** A unit that started on the machine just as this one came to rest, and for which systemd stops it. */
+function rivalOf(view: View, { unit: name, hash, machine, active, at }: EventOf<'unit.state'>): string | undefined {
+  const unit = ['inactive', 'failed'].includes(active) ? unitOf(view, name, hash) : undefined
+  if (unit === undefined) return undefined
+  const { callTimeoutMs } = view.tuning
+  const near = [...statesAt(view, machine).between(at - callTimeoutMs, at + callTimeoutMs)]
+  return near.find(
+    (other) => ['activating', 'active'].includes(other.active) && shutsOut(unit, unitOf(view, other.unit, other.hash)),
+  )?.unit
 }
 
 export const failedWords = ({ machine, result, says }: EventOf<'unit.failed'>): string =>

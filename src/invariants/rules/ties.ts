@@ -10,13 +10,17 @@ import type { TargetState, Unit, UnitName } from '../../fleet/unit.ts'
 export function hasAllItNeeds(unit: Unit, there: (name: UnitName) => Unit | undefined): boolean {
   if (tiesOf(unit).follows.length === 0) return true
   const [needed, followed] = [reached(unit, 'needs', there), reached(unit, 'follows', there)]
-  const stops = (one: Unit, other: Unit): boolean => one.name !== other.name && tiesOf(one).rivals.includes(other.name)
   return needed.every(
     (one) =>
-      tiesOf(one).needs.every((name) => there(name) !== undefined) &&
-      !followed.some((other) => stops(one, other) || stops(other, one)),
+      tiesOf(one).needs.every((name) => there(name) !== undefined) && !followed.some((other) => shutsOut(one, other)),
   )
 }
+
+/** `Conflicts=` under `[Unit]`, of either. It keeps no two units apart: where they meet, the one that starts stops the other. */
+export const shutsOut = (one: Unit, other: Unit | undefined): boolean =>
+  other !== undefined &&
+  one.name !== other.name &&
+  (tiesOf(one).rivals.includes(other.name) || tiesOf(other).rivals.includes(one.name))
 
 /** The unit, and those that are there and that systemd starts with it. */
 export const startedWith = (unit: Unit, there: (name: UnitName) => Unit | undefined): readonly Unit[] =>
