@@ -166,6 +166,7 @@ class Manager implements RunningManager {
       trigger: (other) => this.#trigger(other),
       isNamed: () => this.#jobs.isNamed(name),
       isUp: (other) => this.#ordered(other)?.isUp === true,
+      isAtStartLimit: (other) => this.#ordered(other)?.run.isAtStartLimit === true,
       other: (other) => this.#ordered(other) ?? this.#units.get(other),
       subscribe: (mailbox) => void this.subscribe(mailbox),
     })

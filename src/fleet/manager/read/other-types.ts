@@ -5,6 +5,7 @@
 import type { UnitOption } from '../../unit-file/unit-file.ts'
 import type { UnitName } from '../../unit.ts'
 import { BadSetting } from './command-line.ts'
+import type { Service } from './service.ts'
 import type { Settings } from './settings.ts'
 import { type Expand, unescaped } from './specifiers.ts'
 import { triggered } from './trigger.ts'
@@ -60,7 +61,11 @@ export interface WatchedPath {
   /** Any of these, if it is there, starts the unit at once. */
   readonly whereThere: readonly string[]
   readonly unit: UnitName
+  /** How often it may start that. */
+  readonly limit: Service['startLimit']
 }
+
+const TRIGGER_LIMIT = { intervalMs: 2_000, burst: 200 }
 
 /** @throws BadSetting */
 export function readPath(unit: UnitName, settings: Settings, expand: Expand): WatchedPath {
@@ -71,5 +76,9 @@ export function readPath(unit: UnitName, settings: Settings, expand: Expand): Wa
       /^Path(?:Changed|Modified)$/.test(name) ? [] : [expand(value) ?? value],
     ),
     unit: triggered(unit, settings.last('Path', ['Unit'], expand)),
+    limit: {
+      intervalMs: settings.span('Path', 'TriggerLimitIntervalSec') ?? TRIGGER_LIMIT.intervalMs,
+      burst: settings.count('Path', 'TriggerLimitBurst') ?? TRIGGER_LIMIT.burst,
+    },
   }
 }

@@ -21,6 +21,7 @@ const TOO_OFTEN = 'it was started too often in a row'
 export class ServiceUnit implements UnitRun {
   active: SystemdState['active'] = 'inactive'
   sub = 'dead'
+  isAtStartLimit = false
   readonly #unit: StartedUnit
   #limit = new StartLimit()
   #startAsked = false
@@ -123,7 +124,8 @@ export class ServiceUnit implements UnitRun {
     const { around, changes, processes } = this.#unit
     try {
       for (;;) {
-        if (!this.#limit.admits(yield* now(), this.#service.startLimit)) return yield* this.#refuse()
+        this.isAtStartLimit = !this.#limit.admits(yield* now(), this.#service.startLimit)
+        if (this.isAtStartLimit) return yield* this.#refuse()
         this.#unit.main = undefined
         this.#last = yield* new ServiceStart(this.#unit).run()
         const { result, says } = this.#last

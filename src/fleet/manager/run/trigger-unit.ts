@@ -7,6 +7,8 @@ import { Mailbox } from '../../../runtime/mailbox.ts'
 import { now, type Program, receive, send, wallClock } from '../../../runtime/operation.ts'
 import type { UnitName } from '../../unit.ts'
 import type { SystemdState } from '../manager.ts'
+import type { Service } from '../read/service.ts'
+import { StartLimit } from './restart.ts'
 import type { RunContext, UnitRun } from './unit-run.ts'
 
 /** When what happened, in milliseconds since the run began. */
@@ -29,6 +31,13 @@ export interface Trigger {
   readonly next: (times: Times) => number
   /** What it shows when there is nothing more to wait for. */
   readonly over: string
+  /** It fails when it would start its unit more often, or that was started too often. Absent: it goes on, as a timer does. */
+  readonly limit?: Service['startLimit']
+}
+
+interface Failure {
+  readonly result: 'trigger-limit-hit' | 'unit-start-limit-hit'
+  readonly says: string
 }
 
 export class TriggerUnit<Definition> implements UnitRun {
@@ -83,26 +92,39 @@ export class TriggerUnit<Definition> implements UnitRun {
         if (this.#retired) return
         yield* receive(this.#changes)
       }
-      yield* this.#watch()
-      yield* this.#enter('inactive', 'dead')
+      const failure = yield* this.#watch()
+      if (failure) {
+        this.#wanted = false
+        yield* this.#around.failed(failure.result, failure.says)
+      }
+      yield* failure ? this.#enter('failed', 'failed') : this.#enter('inactive', 'dead')
       yield* this.#around.rested()
     }
   }
 
-  /** Until it is stopped. */
-  *#watch(): Program<void> {
+  /** Until it is stopped, or fails. */
+  *#watch(): Program<Failure | undefined> {
     const started = yield* now()
     const { booted } = this.#around
     let seen: Pick<Times, 'triggered' | 'unitActive' | 'unitInactive'> = {}
     let wasUp = false
+    const triggers = new StartLimit()
     while (this.#wanted) {
-      const { unit, next, over } = this.#trigger(this.#around.definition())
+      const { unit, next, over, limit } = this.#trigger(this.#around.definition())
       const time = yield* now()
       const isUp = this.#around.isUp(unit)
       if (isUp !== wasUp) seen = { ...seen, [isUp ? 'unitActive' : 'unitInactive']: time }
       wasUp = isUp
       const at = isUp ? Infinity : next({ now: time, calendar: yield* wallClock(), booted, started, ...seen })
-      if (at <= time) {
+      if (at <= time && this.active !== 'active') {
+        yield* this.#enter('active', 'waiting') // its unit is ordered after it, and would wait for its start to end
+      } else if (at <= time) {
+        if (limit && seen.triggered !== undefined && this.#around.isAtStartLimit(unit)) {
+          return { result: 'unit-start-limit-hit', says: `${unit} was started too often in a row` }
+        }
+        if (limit && !triggers.admits(time, limit)) {
+          return { result: 'trigger-limit-hit', says: `it has tried too often in a row to start ${unit}` }
+        }
         seen = { ...seen, triggered: time }
         yield* this.#around.trigger(unit)
         if (!this.#around.isUp(unit)) yield* receive(this.#changes, REFUSED_AGAIN_MS)
@@ -111,6 +133,7 @@ export class TriggerUnit<Definition> implements UnitRun {
         yield* receive(this.#changes, at - time)
       }
     }
+    return undefined
   }
 
   *#enter(active: SystemdState['active'], sub: string): Program<void> {

@@ -42,4 +42,5 @@ export const pathTrigger =
     unit: path.unit,
     next: ({ now }) => (path.whereThere.some((each) => isThere(each, files) === true) ? now : Infinity),
     over: 'waiting',
+    limit: path.limit,
   })

@@ -25,6 +25,8 @@ export interface RunContext<Definition> {
   readonly isNamed: () => boolean
   /** It runs, or is about to. */
   readonly isUp: (unit: UnitName) => boolean
+  /** Its last start was refused, as one too many. */
+  readonly isAtStartLimit: (unit: UnitName) => boolean
   /** See UnitManager. */
   readonly subscribe: (mailbox: Mailbox<'changed'>) => void
   /** When the machine booted, in milliseconds since the run began. */
@@ -38,6 +40,8 @@ export interface UnitRun {
   readonly atRest: boolean
   /** A start was asked for, and how it comes out is not known yet. */
   readonly starting: boolean
+  /** Its last start was refused, as one too many. Absent: it has no limit. */
+  readonly isAtStartLimit?: boolean
   /** See ManagedUnit. */
   readonly answers: boolean | undefined
   /** Orders, which are noted at once. While it stops, a start waits for the end of that. */

@@ -8,6 +8,8 @@ const timer = (...lines: readonly string[]): string => ['[Timer]', 'AccuracySec=
 const socket = (name: string, ...lines: readonly string[]): string =>
   ['[Socket]', `ListenStream=/run/${name}`, ...lines, ''].join('\n')
 
+const THERE = '[Path]\nPathExists=/etc/machine-id\n'
+
 export function otherTypePromises(machine: () => UnitMachine): void {
   promise('a timer starts the service of its name, once or again and again', machine, async (on) => {
     const [once, timerOnce] = [on.name('once.service'), on.name('once.timer')]
@@ -58,6 +60,37 @@ export function otherTypePromises(machine: () => UnitMachine): void {
     await on.reaches(listens, 'active/listening')
     await on.reaches(path, 'active/waiting')
     expect(on.shown(a)).toBe('inactive/dead')
+  })
+
+  promise('a path that is there starts its service', machine, async (on) => {
+    const [a, path] = [on.name('a.service'), on.name('a.path')]
+    await on.put({ [a]: service(SLEEPS), [path]: THERE })
+    await on.start(path)
+    await on.reaches(a, 'active/running')
+    await on.reaches(path, 'active/running')
+    await on.stop(path)
+    await on.reaches(path, 'inactive/dead')
+    expect(on.shown(a)).toBe('active/running')
+  })
+
+  promise('it fails once its service was started too often, or it has tried too often', machine, async (on) => {
+    const [ends, lacks, idle] = [on.name('ends.service'), on.name('lacks.service'), on.name('idle.service')]
+    const [ofEnds, ofLacks] = [on.name('ends.path'), on.name('lacks.path')]
+    await on.put({
+      [ends]: unit(['StartLimitIntervalSec=1h', 'StartLimitBurst=2'], 'Type=oneshot', 'ExecStart=/bin/true'),
+      [lacks]: unit([`Requisite=${idle}`, `After=${idle}`], SLEEPS),
+      [idle]: service(SLEEPS),
+      [ofEnds]: THERE,
+      [ofLacks]: `${THERE}TriggerLimitIntervalSec=1h\nTriggerLimitBurst=3\n`,
+    })
+    for (const path of [ofEnds, ofLacks]) {
+      await on.start(path)
+      await on.reaches(path, 'failed/failed')
+    }
+    expect([await on.results(ofEnds), await on.results(ofLacks)]).toEqual([
+      ['unit-start-limit-hit'],
+      ['trigger-limit-hit'],
+    ])
   })
 
   promise('a timer, a path or a socket is refused without its service, and who requires it', machine, async (on) => {
