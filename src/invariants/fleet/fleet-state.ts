@@ -14,7 +14,7 @@ import { toldBy } from '../history/told-by.ts'
 import { JudgedRegistry } from '../rules/registry.ts'
 import { pendingOn } from './pending-on.ts'
 import { sharedIdsIn } from './registry-history.ts'
-import { isStarting, ShownUnits } from './shown-units.ts'
+import { isStartingOrStopping, ShownUnits } from './shown-units.ts'
 import { UnitProcesses } from './unit-processes.ts'
 import { type Mismatch, type Truth, UnitRecords } from './unit-records.ts'
 
@@ -178,9 +178,9 @@ export class FleetState {
     return undefined
   }
 
-  /** Whether systemd is starting a unit somewhere. That takes as long as the unit's own commands do. */
-  get hasStartUnderWay(): boolean {
-    return [...this.#shown.all.values()].some((here) => [...here.values()].some(isStarting))
+  /** Whether systemd is starting or stopping a unit somewhere. That takes as long as the unit's own commands and limits have it. */
+  get hasJobUnderWay(): boolean {
+    return [...this.#shown.all.values()].some((here) => [...here.values()].some(isStartingOrStopping))
   }
 
   /** All that is still to happen. */

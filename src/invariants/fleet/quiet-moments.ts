@@ -45,7 +45,7 @@ export const quietMomentsOf = memoised((view): readonly QuietMoment[] => {
   let [since, isSeen] = [0, false]
   for (const event of view.events) {
     if (event.kind === 'phase' && event.phase === 'settle') break
-    if (!isSeen && hadItsTime(since, event.at) && !state.hasStartUnderWay) {
+    if (!isSeen && hadItsTime(since, event.at) && !state.hasJobUnderWay) {
       isSeen = true
       registry.at = since
       const { snapshot } = registry
