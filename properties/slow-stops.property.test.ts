@@ -12,14 +12,15 @@ import { simWorld } from '../src/worlds/sim/sim-world.ts'
 
 const db = { machine: 'm0', unit: 'db.service' }
 
-function stopped(stopMs: number) {
-  const file = `[Service]\nExecStart=/usr/bin/app --stop-ms ${stopMs}\nTimeoutStopSec=10min\n`
+const slowBy = (stopMs: number) => `[Service]\nExecStart=/usr/bin/app --stop-ms ${stopMs}\nTimeoutStopSec=10min\n`
+
+function stopped(file: string, order: 'stop-unit' | 'destroy-unit' = 'stop-unit') {
   const schedule: Schedule = {
     ...{ seatrial: 'schedule', version: 1, seed: 1, tuning: fleetTimes(QUICK) },
     topology: { machines: cluster({ both: 1 }).machines.map((machine) => ({ ...machine, fleet: { metadata: {} } })) },
     steps: [
       { when: { at: 0 }, do: 'start-unit', ...db, file },
-      { when: { at: 1_000 }, do: 'stop-unit', ...db },
+      { when: { at: 1_000 }, do: order, ...db },
       { when: { at: 12_000 }, do: 'list', machine: 'm0', what: 'units' },
     ],
   }
@@ -27,13 +28,20 @@ function stopped(stopMs: number) {
 }
 
 test('a unit that takes longer to stop than the cluster would allow it breaks no promise', () =>
-  expect(stopped(10_000).verdict).toBe('holds'))
+  expect(stopped(slowBy(10_000)).verdict).toBe('holds'))
 
 test('one that takes longer than the run leaves that undecided, and is named', () => {
-  const judgement = stopped(300_000)
+  const judgement = stopped(slowBy(300_000))
   expect(violatedBy(judgement)).toEqual([])
   expect(judgement.invariants.find(({ id }) => id === 'fleet-settles')?.verdict).toMatchObject({
     kind: 'undecided',
     why: expect.stringMatching(/^db\.service has been stopping on m0 since/),
+  })
+})
+
+test('of one that is never stopped the verdict names the setting, also once its file is gone', () => {
+  const { invariants } = stopped('[Service]\nExecStart=/usr/bin/app\nKillMode=none\n', 'destroy-unit')
+  expect(invariants.find(({ id }) => id === 'fleet-settles')?.verdict).toMatchObject({
+    violation: { says: expect.stringMatching(/^a process of db\.service still runs on m0 \(with KillMode=none/) },
   })
 })

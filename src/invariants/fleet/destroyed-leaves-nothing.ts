@@ -5,6 +5,7 @@ import { eventsOf } from '../history/kinds.ts'
 import { clock } from '../history/clock.ts'
 import { held, type Invariant, undecided, violated } from '../invariant.ts'
 import { goneAtEnd, judgeAtEnd } from './fleet-at-end.ts'
+import { busyWithItself } from './own-commands.ts'
 import { toleratedMs } from '../history/settling.ts'
 import type { View, Write } from '../history/view.ts'
 
@@ -26,6 +27,8 @@ export const destroyedLeavesNothing: Invariant = {
       if (oldest === undefined) return held(destroyed)
       const { event, unit, since } = oldest
       const says = `${unit} is gone since ${clock(since.at)}, and ${event.key} is still there`
+      const own = busyWithItself(view, { settle, judged }, unit)
+      if (own !== undefined) return undecided(own)
       // At rest nobody has anything left to do, but for the engine, which waits before it frees what a lost machine held.
       const isFinal = eventsOf(view, 'quiet').length > 0 && !isClaim(event)
       if (!isFinal && judged.at - Math.max(since.at, settle.at) < toleratedMs(view)) return undecided(says)

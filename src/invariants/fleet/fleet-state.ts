@@ -9,6 +9,7 @@ import { decodeMachine } from '../../fleet/registry/codecs.ts'
 import { ifReadable } from '../../fleet/registry/fields.ts'
 import { parseKey } from '../../fleet/registry/parse-key.ts'
 import type { Snapshot } from '../../fleet/snapshot.ts'
+import type { Unit } from '../../fleet/unit.ts'
 import type { Topology } from '../../machine/topology.ts'
 import { toldBy } from '../history/told-by.ts'
 import { JudgedRegistry } from '../rules/registry.ts'
@@ -49,6 +50,7 @@ export class FleetState {
   readonly #processes: UnitProcesses
   readonly #records = new UnitRecords()
   readonly #rivals = new Set<string>()
+  readonly #files = new Map<string, Unit>()
 
   /** @param registry replays the store's writes; a caller that knows the registry already passes its own */
   constructor(topology: Topology, registry: Registry = new JudgedRegistry()) {
@@ -75,7 +77,7 @@ export class FleetState {
     switch (event.kind) {
       case 'unit.state':
         this.#shown.see(event, toldBy(event))
-        this.#noteRivalsOf(event.unit)
+        this.#noteFileOf(event.unit)
         return true
       case 'fleet.started':
       case 'machine.off':
@@ -89,10 +91,13 @@ export class FleetState {
     }
   }
 
-  #noteRivalsOf(name: string): void {
+  /** What a file had systemd do still shows when the registry has forgotten it. */
+  #noteFileOf(name: string): void {
     const { jobs } = this.snapshot
     const unit = jobs.get(name)?.unit
-    for (const other of unit ? tiesOf(unit).rivals : []) if (jobs.has(other)) this.#rivals.add(name).add(other)
+    if (unit === undefined) return
+    this.#files.set(name, unit)
+    for (const other of tiesOf(unit).rivals) if (jobs.has(other)) this.#rivals.add(name).add(other)
   }
 
   /** Another machine is registered under this id, and what is shown of it is shown there. */
@@ -250,8 +255,8 @@ export class FleetState {
   }
 
   #pendingOn(id: MachineId): Generator<string> {
-    const [processes, records, rivals] = [this.#processes, this.#records, this.#rivals]
-    return pendingOn({ snapshot: this.snapshot, shown: this.#shown.all.get(id), processes, records, rivals }, id)
+    const [processes, records, rivals, files] = [this.#processes, this.#records, this.#rivals, this.#files]
+    return pendingOn({ snapshot: this.snapshot, shown: this.#shown.all.get(id), processes, records, rivals, files }, id)
   }
 }
 

@@ -10,36 +10,57 @@ import { failedOn, lastStates, offOf, placeOf, statesOn } from './by-subject.ts'
 import { unitOf } from './registry-history.ts'
 import { isStarting, isStartingOrStopping } from './shown-units.ts'
 
-/** Half a sentence about a unit that is still at them when the run ends, for long or again and again; undefined: none is. */
-export function busyWithItself(view: View, { settle, judged }: Settling): string | undefined {
-  for (const [place, state] of lastStates(view)) {
+type State = EventOf<'unit.state'>
+
+/**
+ * Half a sentence about a unit that is still at it when the run ends, for long or again and again; undefined: none is.
+ * @param only absent: any unit
+ */
+export function busyWithItself(view: View, settling: Settling, only?: string): string | undefined {
+  for (const state of lastStates(view).values()) {
     const { unit, hash, machine, at } = state
-    const file = unitOf(view, unit, hash)
-    if (!isStartingOrStopping(state) || !file || offOf(view, machine).hasBetween(at, Infinity)) continue
-    if (state.active === 'deactivating' && hasOwnStop(file) && judged.at - at >= toleratedMs(view) / 2) {
-      return `${unit} has been stopping on ${machine} since ${clock(at)}: its file allows for longer than the run`
-    }
-    if (!hasCommands(file)) continue
-    const since = startingSince(view, state)
-    if (judged.at - since >= toleratedMs(view) / 2) {
-      return `${unit} has been starting on ${machine} since ${clock(since)}: its own commands take longer than the run`
-    }
-    const [, again] = failedOn(view, place).between(settle.at, judged.at)
-    if (again) return `${unit} fails to start on ${machine} again and again (${again.result})`
+    const file = unit === (only ?? unit) && isStartingOrStopping(state) ? unitOf(view, unit, hash) : undefined
+    if (file === undefined || offOf(view, machine).hasBetween(at, Infinity)) continue
+    const how = forLong(view, state, file, settling) ?? againAndAgain(view, state, file, settling)
+    if (how !== undefined) return `${unit} ${how}`
   }
   return undefined
 }
+
+function forLong(view: View, state: State, file: Unit, { judged }: Settling): string | undefined {
+  const { machine, active, at } = state
+  const isLong = (since: number): boolean => judged.at - since >= toleratedMs(view) / 2
+  if (active === 'deactivating' && has(file, OWN_STOP) && isLong(at)) {
+    return `has been stopping on ${machine} since ${clock(at)}: its file allows for longer than the run`
+  }
+  const since = hasCommands(file) ? startingSince(view, state) : Infinity
+  return isLong(since)
+    ? `has been starting on ${machine} since ${clock(since)}: its own commands take longer than the run`
+    : undefined
+}
+
+function againAndAgain(view: View, state: State, file: Unit, { settle, judged }: Settling): string | undefined {
+  const [, again] = failedOn(view, placeOf(state)).between(settle.at, judged.at)
+  if (again === undefined) return undefined
+  const where = `on ${state.machine} again and again (${again.result})`
+  if (hasCommands(file)) return `fails to start ${where}`
+  return has(file, OWN_END) ? `is ended by systemd ${where}` : undefined
+}
+
+/** With these it may take longer to stop than the cluster's `stopTimeoutMs`. */
+const OWN_STOP = /^(?:Timeout(?:Stop|Abort)?Sec|SendSIGKILL)$/
+
+/** With these systemd stops it without being told to. */
+const OWN_END = /^(?:RuntimeMax|Watchdog)Sec$/
+
+const has = ({ options }: Unit, settings: RegExp): boolean => options.some(({ name }) => settings.test(name))
 
 /** Whether its start is more than that of one process. */
 const hasCommands = ({ options }: Unit): boolean =>
   options.some(({ name, value }) => /^ExecStart(?:Pre|Post)$/.test(name) || (name === 'Type' && value !== 'simple'))
 
-/** Whether it may take longer to stop than the cluster's `stopTimeoutMs`. */
-const hasOwnStop = ({ options }: Unit): boolean =>
-  options.some(({ name }) => /^(?:Timeout(?:Stop|Abort)?Sec|SendSIGKILL)$/.test(name))
-
 /** Infinity: it is not starting. */
-function startingSince(view: View, state: EventOf<'unit.state'>): number {
+function startingSince(view: View, state: State): number {
   const all = [...statesOn(view, placeOf(state)).between(-Infinity, Infinity)]
   return all[all.findLastIndex((each) => !isStarting(each)) + 1]?.at ?? Infinity
 }

@@ -23,6 +23,8 @@ export interface KnownOfUnits {
   readonly records: UnitRecords
   /** Units that systemd stops when another one starts, which is in the cluster or was. */
   readonly rivals: ReadonlySet<string>
+  /** The last file of each unit that a machine has shown, also of those that were destroyed since. */
+  readonly files: ReadonlyMap<string, Unit>
 }
 
 /** Each as half a sentence. */
@@ -37,7 +39,7 @@ export function* pendingOn(known: KnownOfUnits, id: MachineId): Generator<string
   const mayRun = (name: string): boolean => units.get(name)?.targetState === 'launched' || called.has(name)
   for (const { unit: name, hash } of processes.on(id)) {
     if (unknown.includes(name) || (mayRun(name) && units.get(name)?.unit.hash === hash)) continue
-    yield `a process of ${name}${mayRun(name) ? ', from another file,' : ''} still runs on ${id}${leftBy(snapshot, name)}`
+    yield `a process of ${name}${mayRun(name) ? ', from another file,' : ''} still runs on ${id}${leftBy(known.files.get(name))}`
   }
   const leftRunning = unknown.flatMap((name) => (isUnderWay(shown?.get(name)) && snapshot.jobs.get(name)?.unit) || [])
   const hasRival = (unit: Unit): boolean => leftRunning.some((other) => areInConflict(unit, other))
@@ -63,8 +65,8 @@ export function* pendingOn(known: KnownOfUnits, id: MachineId): Generator<string
 }
 
 /** Where the unit's own file has systemd leave its process alive, the reader should not look for the reason in the platform. */
-function leftBy({ jobs }: Snapshot, unit: string): string {
-  const mode = jobs.get(unit)?.unit?.options.findLast(({ name }) => name === 'KillMode')
+function leftBy(unit: Unit | undefined): string {
+  const mode = unit?.options.findLast(({ name }) => name === 'KillMode')
   return mode?.value === 'none' ? ' (with KillMode=none, only ExecStop= would have ended it)' : ''
 }
 
