@@ -165,6 +165,7 @@ class Manager implements RunningManager {
       failed: (result, says) => recorded({ kind: 'unit.failed', machine, unit: name, result, says }),
       trigger: (other) => this.#trigger(other),
       isNamed: () => this.#jobs.isNamed(name),
+      isToStop: () => this.#jobs.isToStop(name),
       isUp: (other) => this.#ordered(other)?.isUp === true,
       isAtStartLimit: (other) => this.#ordered(other)?.run.isAtStartLimit === true,
       other: (other) => this.#ordered(other) ?? this.#units.get(other),

@@ -44,7 +44,7 @@ const rivalsOf = (view: View, unit: Unit): ReadonlySet<string> =>
 const withRivals = memoised((view) => everyUnitOf(view).filter((unit) => tiesOf(unit).rivals.length > 0))
 
 /** Since when other units of the machine had been stopping, one after the other, as the stop of this one began. */
-export function waitedSince(view: View, machine: MachineId, name: string, at: number): number {
+function waitedSince(view: View, machine: MachineId, name: string, at: number): number {
   const ended =
     stoppingOn(view)
       .get(machine)

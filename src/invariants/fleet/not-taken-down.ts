@@ -1,6 +1,5 @@
 import type { Snapshot } from '../../fleet/snapshot.ts'
 import { claimsOn, fencedOf, placeOf, registeredAt } from './by-subject.ts'
-import { waitedSince } from './for-another.ts'
 import { goesDown } from './going-down.ts'
 import { CLOCK_SLACK_MS, heardBy } from '../history/clock-slack.ts'
 import { held, type Invariant, violated } from '../invariant.ts'
@@ -32,19 +31,12 @@ export const notTakenDown: Invariant = {
       judged++
       const known = versionsBetween(view, joinedAt(view, stop), stop.at)
       if (!isWantedThroughout(known, stop) && !isOnCallThroughout(view, stop)) continue
-      if (isSystemdsOwn(view, stop) || wasOrderedEarlier(view, stop)) continue
+      if (isSystemdsOwn(view, stop)) continue
       const says = `${stop.machine} stopped ${stop.unit} at ${clock(stop.at)}, though it was to run there.`
       return violated({ says, at: stop.at, events: [stop.up.id, stop.id] })
     }
     return held(judged)
   },
-}
-
-/** A stop waits for those of the units that come after it, and may so outlast the session in which it was ordered. */
-function wasOrderedEarlier(view: View, stop: Stop): boolean {
-  const since = waitedSince(view, stop.machine, stop.unit, stop.at)
-  if (since >= joinedAt(view, stop)) return false
-  return !isWantedThroughout(versionsBetween(view, heardSince(view, since), stop.at), stop)
 }
 
 /** Whether the machine still holds the claim that it got last, and has not been fenced since. */

@@ -131,10 +131,11 @@ export class ServiceUnit implements UnitRun {
         const { result, says } = this.#last
         if (result === 'exec-condition') return 'success'
         if (result !== 'success') yield* around.failed(result, says)
-        if (this.#unit.stopAsked || !restartsAfter(this.#service, result, this.#mainExit)) return result
+        if (this.#unit.stopAsked || around.isToStop() || !restartsAfter(this.#service, result, this.#mainExit))
+          return result
         yield* this.#enter('activating', 'auto-restart')
         yield* changes.until(() => this.#unit.stopAsked, (yield* now()) + this.#service.restartMs)
-        if (this.#unit.stopAsked) return 'success'
+        if (this.#unit.stopAsked || around.isToStop()) return 'success'
       }
     } catch (error) {
       if (!(error instanceof Fenced)) throw error

@@ -23,6 +23,8 @@ export interface RunContext<Definition> {
   readonly trigger: (unit: UnitName) => Program<void>
   /** Another unit names it: systemd keeps what it knows of it, also when it is at rest. */
   readonly isNamed: () => boolean
+  /** Its stop is ordered, and may still wait for others. systemd restarts no such unit. */
+  readonly isToStop: () => boolean
   /** It runs, or is about to. */
   readonly isUp: (unit: UnitName) => boolean
   /** Its last start was refused, as one too many. */

@@ -108,6 +108,20 @@ export function stopPromises(machine: () => UnitMachine): void {
     for (const name of [timer, target]) await on.reaches(name, 'inactive/dead')
   })
 
+  promise('a service whose stop waits for that of another is not restarted meanwhile', machine, async (on) => {
+    const [a, b] = [on.name('a.service'), on.name('b.service')]
+    await on.put({
+      [a]: service('ExecStart=/bin/sleep 2', 'Restart=always'),
+      [b]: unit([`After=${a}`], SLEEPS, `ExecStop=${ENDLESSLY}`, PATIENT),
+    })
+    for (const name of [a, b]) await on.start(name)
+    for (const name of [b, a]) await on.reaches(name, 'active/running')
+    for (const name of [b, a]) await on.stop(name)
+    await on.until('it is to end by itself', () => on.shown(a) !== 'active/running')
+    await on.pass(CLEARLY_MS)
+    expect([on.unit(a)?.state.active === 'active', on.shown(b)]).toEqual([false, 'deactivating/stop'])
+  })
+
   promise('leave that grows meanwhile is not over', machine, async (on) => {
     const a = on.name('a.service')
     await on.launch(a, service(SLEEPS))
