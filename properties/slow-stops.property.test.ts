@@ -39,9 +39,12 @@ test('one that takes longer than the run leaves that undecided, and is named', (
   })
 })
 
-test('of one that is never stopped the verdict names the setting, also once its file is gone', () => {
-  const { invariants } = stopped('[Service]\nExecStart=/usr/bin/app\nKillMode=none\n', 'destroy-unit')
-  expect(invariants.find(({ id }) => id === 'fleet-settles')?.verdict).toMatchObject({
-    violation: { says: expect.stringMatching(/^a process of db\.service still runs on m0 \(with KillMode=none/) },
-  })
-})
+test.each(['KillMode=none', 'SendSIGKILL=no'])(
+  'of one that %s leaves running the verdict says so, also once its file is gone',
+  (setting) => {
+    const { invariants } = stopped(`[Service]\nExecStart=/usr/bin/app --ignore-term\n${setting}\n`, 'destroy-unit')
+    expect(invariants.find(({ id }) => id === 'fleet-settles')?.verdict).toMatchObject({
+      violation: { says: expect.stringContaining(`a process of db.service still runs on m0 (with ${setting},`) },
+    })
+  },
+)

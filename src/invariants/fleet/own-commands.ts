@@ -1,6 +1,7 @@
 // A start takes as long as the unit's own commands do: a job, a large pull, a loop that waits for something. A stop takes as
 // long as its file allows. No platform can hurry either.
 
+import { tiesOf } from '../../fleet/manager/read/ties.ts'
 import type { Unit } from '../../fleet/unit.ts'
 import type { EventOf } from '../../history/event.ts'
 import { clock } from '../history/clock.ts'
@@ -40,8 +41,13 @@ function forLong(view: View, state: State, file: Unit, { judged }: Settling): st
 }
 
 function againAndAgain(view: View, state: State, file: Unit, { settle, judged }: Settling): string | undefined {
-  const [, again] = failedOn(view, placeOf(state)).between(settle.at, judged.at)
-  if (again === undefined) return undefined
+  const secondFailure = (unit: string) =>
+    [...failedOn(view, placeOf({ ...state, unit })).between(settle.at, judged.at)][1]
+  const again = secondFailure(state.unit)
+  if (again === undefined) {
+    const failing = tiesOf(file).follows.find(secondFailure)
+    return failing && `is started anew on ${state.machine} with ${failing}, which fails again and again`
+  }
   const where = `on ${state.machine} again and again (${again.result})`
   if (hasCommands(file)) return `fails to start ${where}`
   return has(file, OWN_END) ? `is ended by systemd ${where}` : undefined

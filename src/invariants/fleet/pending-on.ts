@@ -66,8 +66,9 @@ export function* pendingOn(known: KnownOfUnits, id: MachineId): Generator<string
 
 /** Where the unit's own file has systemd leave its process alive, the reader should not look for the reason in the platform. */
 function leftBy(unit: Unit | undefined): string {
-  const mode = unit?.options.findLast(({ name }) => name === 'KillMode')
-  return mode?.value === 'none' ? ' (with KillMode=none, only ExecStop= would have ended it)' : ''
+  const valueOf = (setting: string) => unit?.options.findLast(({ name }) => name === setting)?.value ?? ''
+  if (valueOf('KillMode') === 'none') return ' (with KillMode=none, only ExecStop= would have ended it)'
+  return /^(?:no|false|off|0)$/i.test(valueOf('SendSIGKILL')) ? ' (with SendSIGKILL=no, nothing makes it end)' : ''
 }
 
 /** Units of the machine whose target state cannot be read, as loaded ones: systemd starts them for others, and others for them. */
