@@ -50,7 +50,8 @@ function againAndAgain(view: View, state: State, file: Unit, { settle, judged }:
   }
   const where = `on ${state.machine} again and again (${again.result})`
   if (hasCommands(file)) return `fails to start ${where}`
-  return has(file, OWN_END) ? `is ended by systemd ${where}` : undefined
+  if (has(file, OWN_END)) return `is ended by systemd ${where}`
+  return has(file, NO_LIMIT) ? `fails ${where}` : undefined
 }
 
 /** With these it may take longer to stop than the cluster's `stopTimeoutMs`. */
@@ -58,6 +59,9 @@ const OWN_STOP = /^(?:Timeout(?:Stop|Abort)?Sec|SendSIGKILL)$/
 
 /** With these systemd stops it without being told to. */
 const OWN_END = /^(?:RuntimeMax|Watchdog)Sec$/
+
+/** With this it may be restarted for ever, and hardly be seen to wait in between. */
+const NO_LIMIT = /^StartLimitInterval(?:Sec)?$/
 
 const has = ({ options }: Unit, settings: RegExp): boolean => options.some(({ name }) => settings.test(name))
 

@@ -25,7 +25,8 @@ export interface Stop {
 }
 
 export function* stopsIn(view: View): Generator<Stop> {
-  const told = new Set<Copy>()
+  /** What was shown last of each copy as it was stopped. */
+  const told = new Map<Copy, string>()
   for (const event of eventsOf(view, 'unit.state')) {
     const { unit, hash, machine, sub, at, id } = event
     if (!STOPS.has(sub)) continue
@@ -33,12 +34,12 @@ export function* stopsIn(view: View): Generator<Stop> {
     const copy = [...copiesOn(view, unit, machine).around(at, at - CLOCK_SLACK_MS)].find(
       (each) => !sharesId(view, each.machine) || each.machine === toldBy(event),
     )
-    if (copy === undefined) continue
+    if (copy === undefined || told.get(copy) === sub) continue // a new daemon tells again of a stop that takes long
     // systemd goes through the same states, and runs its ExecStop=, once the process has ended by itself or was killed, as the
     // fence does. An end that was asked for may be noted before the stop that asked.
     const { up, end } = copy
     const isOver = end?.kind === 'unit.down' && end.at <= at && (told.has(copy) || !wasAsked(end))
-    told.add(copy)
+    told.set(copy, sub)
     if (!isOver) yield { unit, hash, machine, up, at, id }
   }
   for (const copy of copiesOf(view)) if (!told.has(copy)) yield* untold(view, copy)
