@@ -79,12 +79,12 @@ export function askedOfReleases(step: Step): AskedOfReleases | undefined {
       return {
         about: Object.keys(policy).map((field) => `${field} of ${track}`),
         isDone: (catalogue) => isInForce(policy, groupOf(catalogue, track)?.policy),
-        // office hours may lack their time zone, and a channel may have releases that are not signed
+        // office hours may lack their time zone, and not every update server can require signatures
         isInOrder: (catalogue) =>
           groupOf(catalogue, track) !== undefined &&
           (policy.officeHours !== true || (policy.timeZone ?? '') !== '') &&
           policy.timeZone !== '' &&
-          (policy.requireSignature !== true || catalogue.packages.every(({ signature }) => signature !== undefined)),
+          policy.requireSignature !== true,
       }
     }
     case 'add-channel': {
