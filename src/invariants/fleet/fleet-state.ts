@@ -30,6 +30,8 @@ interface Host {
   readonly engine: boolean
 }
 
+const hasEngine = (hosts: readonly Host[]): boolean => hosts.some(({ engine }) => engine)
+
 export class FleetState {
   readonly #registry: Registry
   readonly #planner = new Planner()
@@ -168,7 +170,7 @@ export class FleetState {
     if (place === 0) {
       const present = this.#present(isLost)
       if (this.#pendingForMachines(present).next().done !== true) return true
-      return present.some(({ engine }) => engine) && !this.#planner.isSettled(this.snapshot)
+      return hasEngine(present) && !this.#planner.isSettled(this.snapshot)
     }
     const [machine, { id }] = this.#places[place - 1] as readonly [MachineId, Host]
     if (this.#atRest.has(id) || isLost(machine)) return false
@@ -192,7 +194,7 @@ export class FleetState {
   *pendingWork(isLost: (machine: MachineId) => boolean): Generator<string> {
     const present = this.#present(isLost)
     yield* this.#pendingForMachines(present)
-    if (present.some(({ engine }) => engine)) {
+    if (hasEngine(present)) {
       for (const { unit, kind, machine, why } of this.#planner.decide(this.snapshot).commands) {
         yield `${unit} is to be ${kind}d (${machine}: ${why})`
       }
@@ -210,12 +212,11 @@ export class FleetState {
     const { machines, leader } = this.snapshot
     const wanted = new Set(present.map(({ id }) => id))
     for (const id of wanted) if (!this.#isRegistered(id)) yield `${id} is not in the registry`
-    const hasEngine = present.some(({ engine }) => engine)
     for (const [id, { lost }] of machines) {
       // it takes an engine to give up a machine whose session has ended
-      if (!wanted.has(id) && (hasEngine || lost !== true)) yield `${id} is still in the registry`
+      if (!wanted.has(id) && (lost !== true || hasEngine(present))) yield `${id} is still in the registry`
     }
-    if (hasEngine && !present.some(({ id, engine }) => engine && id === leader?.machine)) {
+    if (hasEngine(present) && !present.some(({ id, engine }) => engine && id === leader?.machine)) {
       yield 'no engine leads'
     }
   }

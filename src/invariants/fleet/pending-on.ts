@@ -5,11 +5,12 @@ import { desiredOn, type DesiredUnit } from '../../fleet/placement/desired.ts'
 import type { Snapshot } from '../../fleet/snapshot.ts'
 import type { EventOf, MachineId } from '../../history/event.ts'
 import { conditionOf } from '../rules/conditions.ts'
+import { Settings } from '../../fleet/manager/read/settings.ts'
 import { tiesOf } from '../../fleet/manager/read/ties.ts'
 import type { Unit } from '../../fleet/unit.ts'
 import { hasAllItNeeds, onCall, startedWith } from '../rules/ties.ts'
 import { areInConflict } from '../rules/units.ts'
-import { isStarting, isStartingOrStopping, isUnusable } from './shown-units.ts'
+import { isAtRest, isStarting, isStartingOrStopping, isUnusable } from './shown-units.ts'
 import type { UnitProcesses } from './unit-processes.ts'
 import type { UnitRecords } from './unit-records.ts'
 
@@ -66,9 +67,11 @@ export function* pendingOn(known: KnownOfUnits, id: MachineId): Generator<string
 
 /** Where the unit's own file has systemd leave its process alive, the reader should not look for the reason in the platform. */
 function leftBy(unit: Unit | undefined): string {
-  const valueOf = (setting: string) => unit?.options.findLast(({ name }) => name === setting)?.value ?? ''
-  if (valueOf('KillMode') === 'none') return ' (with KillMode=none, only ExecStop= would have ended it)'
-  return /^(?:no|false|off|0)$/i.test(valueOf('SendSIGKILL')) ? ' (with SendSIGKILL=no, nothing makes it end)' : ''
+  const options = unit?.options ?? []
+  const mode = options.findLast(({ name }) => name === 'KillMode')
+  if (mode?.value === 'none') return ' (with KillMode=none, only ExecStop= would have ended it)'
+  const sendsKill = new Settings(options).flag('Service', 'SendSIGKILL')
+  return sendsKill === false ? ' (with SendSIGKILL=no, nothing makes it end)' : ''
 }
 
 /** Units of the machine whose target state cannot be read, as loaded ones: systemd starts them for others, and others for them. */
@@ -137,8 +140,6 @@ function hasHadItsTurn(records: UnitRecords, { machine, unit }: Shown): boolean 
   const record = records.of(machine, unit)
   return record?.launched === true && record.early !== true
 }
-
-const isAtRest = ({ active }: Shown): boolean => active === 'inactive' || active === 'failed'
 
 const isUnderWay = (state: Shown | undefined): boolean => state !== undefined && !isAtRest(state)
 

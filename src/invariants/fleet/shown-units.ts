@@ -46,6 +46,8 @@ export class ShownUnits {
 export const isStarting = (state: Shown | undefined): boolean =>
   state?.active === 'activating' && state.sub !== 'auto-restart'
 
+export const isAtRest = ({ active }: Shown): boolean => active === 'inactive' || active === 'failed'
+
 export const isStartingOrStopping = (state: Shown): boolean => state.active === 'deactivating' || isStarting(state)
 
 /** systemd does not start a unit whose file it cannot use, nor one that needs it. */

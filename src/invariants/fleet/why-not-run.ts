@@ -8,6 +8,7 @@ import { byFleetId, statesAt } from './by-subject.ts'
 import { isOwnEnd } from './copies.ts'
 import type { Stay } from './has-run.ts'
 import { unitOf } from './registry-history.ts'
+import { isAtRest } from './shown-units.ts'
 
 /**
  * The half of a sentence that follows the unit's name.
@@ -45,8 +46,9 @@ export function whyNotRun(view: View, unit: string, stay?: Stay): string {
 }
 
 /** A unit that started on the machine just as this one came to rest, and for which systemd stops it. */
-function rivalOf(view: View, { unit: name, hash, machine, active, at }: EventOf<'unit.state'>): string | undefined {
-  const unit = ['inactive', 'failed'].includes(active) ? unitOf(view, name, hash) : undefined
+function rivalOf(view: View, shown: EventOf<'unit.state'>): string | undefined {
+  const { unit: name, hash, machine, at } = shown
+  const unit = isAtRest(shown) ? unitOf(view, name, hash) : undefined
   if (unit === undefined) return undefined
   const { callTimeoutMs } = view.tuning
   const near = [...statesAt(view, machine).between(at - callTimeoutMs, at + callTimeoutMs)]
