@@ -136,6 +136,9 @@ export class ServiceUnit implements UnitRun {
         yield* this.#enter('activating', 'auto-restart')
         yield* changes.until(() => this.#unit.stopAsked, (yield* now()) + this.#service.restartMs)
         if (this.#unit.stopAsked || around.isToStop()) return 'success'
+        // a start that was ordered while it went down by itself has waited for this one
+        this.#begins = this.#startAsked
+        this.#startAsked = false
       }
     } catch (error) {
       if (!(error instanceof Fenced)) throw error

@@ -152,6 +152,16 @@ export function dependencyPromises(machine: () => UnitMachine): void {
     await on.reaches(b, RUNS)
   })
 
+  promise('a unit that is wanted while it goes down by itself is waited for until its restart', machine, async (on) => {
+    const [a, b] = [on.name('a.service'), on.name('b.service')]
+    const loops = ['ExecStart=/usr/bin/app --exit 1 --after-ms 100', 'ExecStopPost=/bin/sleep 3', 'Restart=always']
+    await on.put({ [a]: unit(['StartLimitIntervalSec=0'], ...loops), [b]: unit([`Wants=${a}`, `After=${a}`], SLEEPS) })
+    await on.start(a)
+    await on.reaches(a, 'deactivating/stop-post')
+    await on.start(b)
+    await on.reaches(b, RUNS)
+  })
+
   promise('a failure may start another unit', machine, async (on) => {
     const [a, b] = [on.name('a.service'), on.name('b.service')]
     await on.put({ [a]: unit([`OnFailure=${b}`], 'ExecStart=/bin/false'), [b]: service(SLEEPS) })
