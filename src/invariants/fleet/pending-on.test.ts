@@ -37,6 +37,19 @@ test('one that has run, and that its timer starts again, is not waited for', () 
   expect(pendingWork(again(timer.shows('db.timer', 'm0', 'active', 'waiting')))).toBeUndefined()
 })
 
+test.each([
+  ['After=db.service', '', undefined],
+  ['', 'Before=web.service', undefined],
+  ['After=cache.service', '', undefined],
+  ['Before=db.service', '', 'web.service was never started on m0'],
+])('systemd keeps a start waiting behind a unit that waits for its restart: "%s", "%s"', (ofWeb, ofDb, pending) => {
+  const story = running(`[Unit]\n${ofDb}\n${PLAIN}`).down(DB, 'm0').shows(DB, 'm0', 'activating', 'auto-restart')
+  for (const [name, order] of Object.entries({ 'cache.service': `After=${DB}`, 'web.service': ofWeb })) {
+    story.create(name, `[Unit]\n${order}\n${PLAIN}`).place(name, 'm0').claim(name, 'm0').load(name, 'm0')
+  }
+  expect(pendingWork(story)).toBe(pending)
+})
+
 test('of a process that is left, it is said where its own file has systemd leave it', () => {
   const left = (text: string) => pendingWork(running(text).set(DB, 'loaded').load(DB, 'm0'))
   expect(left(PLAIN)).toBe('a process of db.service still runs on m0')

@@ -8,7 +8,7 @@ import { conditionOf } from '../rules/conditions.ts'
 import { Settings } from '../../fleet/manager/read/settings.ts'
 import { tiesOf } from '../../fleet/manager/read/ties.ts'
 import type { Unit } from '../../fleet/unit.ts'
-import { hasAllItNeeds, onCall, startedWith } from '../rules/ties.ts'
+import { aheadOf, hasAllItNeeds, onCall, startedWith } from '../rules/ties.ts'
 import { areInConflict } from '../rules/units.ts'
 import { isAtRest, isStarting, isStartingOrStopping, isUnusable } from './shown-units.ts'
 import type { UnitProcesses } from './unit-processes.ts'
@@ -44,6 +44,9 @@ export function* pendingOn(known: KnownOfUnits, id: MachineId): Generator<string
   }
   const leftRunning = unknown.flatMap((name) => (isUnderWay(shown?.get(name)) && snapshot.jobs.get(name)?.unit) || [])
   const hasRival = (unit: Unit): boolean => leftRunning.some((other) => areInConflict(unit, other))
+  const restarts = ({ name }: Unit): boolean => shown?.get(name)?.sub === 'auto-restart'
+  const all = [...units.values()].map(({ unit }) => unit)
+  const anyRestarts = all.some(restarts)
   for (const wanted of units.values()) {
     const { name } = wanted.unit
     const lacks = !hasAllItNeeds(wanted.unit, (other) =>
@@ -53,6 +56,7 @@ export function* pendingOn(known: KnownOfUnits, id: MachineId): Generator<string
       isCalled: called.has(name) || timed.has(name),
       lacks,
       isKeptOut: leftRunning.length > 0 && startedWith(wanted.unit, (other) => units.get(other)?.unit).some(hasRival),
+      isBehindRestart: anyRestarts && aheadOf(wanted.unit, all).some(restarts),
       mayWait: tiesOf(wanted.unit).starts.some((other) => isStarting(shown?.get(other))),
     })
     if (why !== undefined) yield why
@@ -93,6 +97,8 @@ interface Circumstances {
   readonly lacks: boolean
   /** It, or one that is started with it, conflicts with a unit that cannot be read, and so is left running. */
   readonly isKeptOut: boolean
+  /** One that is ordered before it waits out its `RestartSec=`, which no order cuts short. */
+  readonly isBehindRestart: boolean
   /** One that is started with it is still starting. Meanwhile it is shown as it was before, also as failed. */
   readonly mayWait: boolean
 }
@@ -102,7 +108,7 @@ function pendingFor(
   { unit, targetState }: DesiredUnit,
   id: MachineId,
   state: Shown | undefined,
-  { isCalled, lacks, isKeptOut, mayWait }: Circumstances,
+  { isCalled, lacks, isKeptOut, isBehindRestart, mayWait }: Circumstances,
 ): string | undefined {
   const { name, hash, requirements } = unit
   if (state === undefined || state.hash !== hash) return `${name} is not loaded on ${id}`
@@ -114,6 +120,7 @@ function pendingFor(
   if (!requirements.global && snapshot.claims.get(name) !== id) return `${name} has not started on ${id}`
   if (!name.endsWith('.service')) return undefined // only services have main processes
   if (lacks) return undefined // systemd starts it only where the others are
+  if (isBehindRestart && isAtRest(state)) return undefined
   if (mayWait && isAtRest(state) && records.of(id, name)?.early === true) return `${name} waits for its start on ${id}`
   if (isAtRest(state) && hasHadItsTurn(records, state) && conditionOf(unit) !== undefined) return undefined
   if (isAtRest(state) && processes.isFenced(id, name)) return `${name} was killed on ${id}, and not started again`

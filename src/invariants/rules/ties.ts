@@ -26,6 +26,17 @@ export const shutsOut = (one: Unit, other: Unit | undefined): boolean =>
 export const startedWith = (unit: Unit, there: (name: UnitName) => Unit | undefined): readonly Unit[] =>
   reached(unit, 'starts', there)
 
+/** Those of a machine's units whose starts systemd lets go ahead of this one's, also in turn. */
+export function aheadOf(unit: Unit, all: readonly Unit[]): readonly Unit[] {
+  const units = new Set([unit])
+  for (const one of units) {
+    for (const other of all) {
+      if (tiesOf(one).after.includes(other.name) || tiesOf(other).before.includes(one.name)) units.add(other)
+    }
+  }
+  return [...units].slice(1)
+}
+
 /** The unit, and those that are there and that it has such a tie to, also in turn. */
 function reached(first: Unit, tie: Tie, there: (name: UnitName) => Unit | undefined): readonly Unit[] {
   const units = new Set([first])

@@ -9,9 +9,9 @@ import { readAccepts, readTriggered } from './trigger.ts'
 
 /**
  * `starts`: they may be started because of it. `needs`: it is not started without them. `follows`: it is stopped with them.
- * `rivals`: they are stopped when it starts.
+ * `rivals`: they are stopped when it starts. `after`: its start waits for theirs. `before`: theirs waits for its own.
  */
-export type Tie = 'starts' | 'needs' | 'follows' | 'rivals'
+export type Tie = 'starts' | 'needs' | 'follows' | 'rivals' | 'after' | 'before'
 
 /** Source: systemd.unit(5). */
 const MEANS: Readonly<Record<Relation, readonly Tie[]>> = {
@@ -23,8 +23,8 @@ const MEANS: Readonly<Record<Relation, readonly Tie[]>> = {
   onFailure: ['starts'],
   onSuccess: ['starts'],
   conflicts: ['rivals'],
-  before: [],
-  after: [],
+  before: ['before'],
+  after: ['after'],
 }
 
 type Written = Pick<Unit, 'name' | 'options'>
@@ -36,7 +36,7 @@ export function tiesOf(unit: Written): Readonly<Record<Tie, readonly UnitName[]>
   if (before !== undefined) return before
   const [settings, expand] = [new Settings(unit.options), specifiersOf(unit.name, {})]
   const relations: Relations = readRelations(unit.name, settings, expand) ?? {}
-  const ties: Record<Tie, UnitName[]> = { starts: [], needs: [], follows: [], rivals: [] }
+  const ties: Record<Tie, UnitName[]> = { starts: [], needs: [], follows: [], rivals: [], after: [], before: [] }
   for (const [relation, names] of Object.entries(relations)) {
     for (const tie of MEANS[relation as Relation]) ties[tie].push(...names) // its keys are relations
   }
