@@ -42,6 +42,7 @@ export const listAction: Action<List> = {
     })
   },
   rare: true,
+  simpler: (step) => LISTS.flatMap((what) => (what === step.what ? [] : { ...step, what })),
   words: ({ machine, what }) => `list the ${what.replace('-', ' ')} through ${machine}`,
   notApplicable: ({ machine }, topology) => noFleetOn(machine, topology),
   apply: ({ machine, what }, { tuning }) => ask(machine, 'GET', PATHS[what], undefined, tuning, withoutFiles),

@@ -53,9 +53,11 @@ export const withoutGlobs = (file: string, units: readonly string[]): readonly s
 const TIMES = /(?<=--[a-z]+-ms )\d+/g
 const SHORT_MS = [1_000, 2_000]
 
+const UNIT_LIST = /(?<=^\w+=)\S+\.service(?: \S+\.service)+$/gm
+
 /**
  * With a program that is told nothing, or one thing less, or takes less time; with its last command alone; tidied; with
- * the usual words for yes, for its own name and for another unit; with one unit less in a list.
+ * the usual words for yes, for its own name and for another unit; with a list of units in order, or with one less in it.
  */
 export function plainerFiles(file: string, unit: string): readonly string[] {
   const last = file.match(COMMANDS)?.at(-1) ?? ''
@@ -69,6 +71,7 @@ export function plainerFiles(file: string, unit: string): readonly string[] {
     file.replace(/^Global *=.*$/m, 'Global=true'),
     file.replace(/^(?:OnFailure|Requisite)=/m, 'Requires='),
     file.replaceAll(/^X-(?=\w+=)/gm, ''),
+    file.replaceAll(UNIT_LIST, (list) => list.split(' ').toSorted().join(' ')),
     ...[...file.matchAll(/(?<=^\w+=.*\.service"?) \S+\.service\b"?/gm)].map(([name]) => file.replace(name, '')),
   ]
 }

@@ -14,7 +14,7 @@ import { expectingAs, otherFiles, otherWayRound, plainFleet, plainUnits, unitsFi
 import { dropCauses, dropSkipped, onlyWaits } from './history.ts'
 import {
   askedLater,
-  fewerWithOtherFiles,
+  fewerWithOtherFields,
   oneOrder,
   oneOutage,
   otherKindsThen,
@@ -196,7 +196,7 @@ const whereFew =
 const shortening = (keepFiles: boolean): readonly Stage[] => [
   ...[otherReleases, oneOutage, otherKindsThen, otherSeeds].map((pass) => [whereFew(pass, 2 * FEW_STEPS)]),
   [oneFault],
-  keepFiles ? [] : [whereFew(fewerWithOtherFiles)],
+  keepFiles ? [] : [whereFew(fewerWithOtherFields)],
   [whereFew(fewerAtOtherInstants)],
 ]
 

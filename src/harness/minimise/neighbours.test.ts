@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util'
 import { describe, expect, test } from '@jest/globals'
 import type { Event } from '../../history/event.ts'
 import type { MachineSpec } from '../../machine/topology.ts'
@@ -5,7 +6,7 @@ import { QUICK, QUICK_UPDATES } from '../../machine/tuning.ts'
 import { cluster } from '../../schedule/arbitrary.ts'
 import { fleetTimes } from '../../schedule/fleet-arbitrary.ts'
 import type { Schedule, Step } from '../../schedule/schedule.ts'
-import { PLAIN_FILE } from './files.ts'
+import { PLAIN_FILE, saying } from './files.ts'
 import { bringsUnit } from './fleet.ts'
 import { minimise } from './minimise.ts'
 
@@ -19,6 +20,11 @@ function smallest(machines: readonly Partial<MachineSpec>[], steps: Step[], fail
   const drawn: Schedule = { ...BARE, topology, tuning: QUICK_UPDATES, steps }
   expect(fails(drawn)).toBe(true)
   return minimise(drawn, fails, { keepTopology: false }).schedule
+}
+
+function onOneWorker(steps: Step[]): Schedule {
+  const machines = cluster({ both: 1 }).machines.map((spec) => ({ ...spec, fleet: { metadata: {} } }))
+  return { ...BARE, topology: { machines }, tuning: fleetTimes(QUICK), steps }
 }
 
 const has = ({ steps }: Schedule, kind: Step['do']): boolean => steps.some((step) => step.do === kind)
@@ -43,10 +49,35 @@ describe('minimise changes two things at once:', () => {
       { ...order, do: 'submit-unit', file: PLAIN_FILE },
       { ...order, do: 'load-unit' },
     ]
-    const machines = cluster({ both: 1 }).machines.map((spec) => ({ ...spec, fleet: { metadata: {} } }))
     const fails = (each: Schedule) => each.steps.some(bringsUnit) && has(each, 'load-unit')
-    const drawn: Schedule = { ...BARE, topology: { machines }, tuning: fleetTimes(QUICK), steps }
-    expect(minimise(drawn, fails, { keepTopology: true }).schedule.steps).toEqual([{ ...steps[1], file: PLAIN_FILE }])
+    expect(minimise(onOneWorker(steps), fails, { keepTopology: true }).schedule.steps).toEqual([
+      { ...steps[1], file: PLAIN_FILE },
+    ])
+  })
+
+  test('a list that needs no unit in the place of one that does', () => {
+    const list: Step = { when: { at: 0 }, do: 'list', machine: 'm0', what: 'unit-files' }
+    const steps: Step[] = [
+      { when: { at: 0 }, do: 'submit-unit', machine: 'm0', unit: 'a.service', file: PLAIN_FILE },
+      list,
+    ]
+    const fails = (each: Schedule) =>
+      each.steps.some((step) => step.do === 'list' && (step.what === 'machines' || each.steps.some(bringsUnit)))
+    expect(minimise(onOneWorker(steps), fails, { keepTopology: false }).schedule.steps).toEqual([
+      { ...list, what: 'machines' },
+    ])
+  })
+
+  test('both units of a list in each other’s place', () => {
+    const file = (units: string) => saying(PLAIN_FILE, `Conflicts=${units}`)
+    const order = { when: { at: 0 }, do: 'load-unit', machine: 'm0' } as const
+    const steps = (units: string): Step[] => [
+      { ...order, unit: 'a.service', file: PLAIN_FILE },
+      { ...order, unit: 'b.service', file: file(units) },
+    ]
+    const [sorted, other] = [steps('a.service c.service'), steps('c.service a.service')]
+    const fails = (each: Schedule) => [sorted, other].some((one) => isDeepStrictEqual(each.steps, one))
+    expect(minimise(onOneWorker(other), fails, { keepTopology: false }).schedule.steps).toEqual(sorted)
   })
 
   test('one fault in the place of steps that only took a machine down at that time', () => {

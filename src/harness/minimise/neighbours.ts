@@ -2,7 +2,7 @@
 // smaller cluster will do if the release is a bad one. They keep the find's own instants, so they are few, and likelier to fail than
 // the small schedules of stories.ts.
 
-import { isFault, notApplicable } from '../../schedule/kinds.ts'
+import { isFault, notApplicable, simplerSteps } from '../../schedule/kinds.ts'
 import type { Operation, Schedule, Step } from '../../schedule/schedule.ts'
 import { onPlainClusters } from './cluster.ts'
 import { bringsUnit, withOtherFiles } from './fleet.ts'
@@ -37,11 +37,13 @@ export function otherKindsThen(search: Search): void {
   )
 }
 
-/** A unit with another file may do alone what took one more step. */
-export function fewerWithOtherFiles(search: Search): void {
+/** A unit with another file, or a step that says something else, may do alone what took one more step. */
+export function fewerWithOtherFields(search: Search): void {
   const { best } = search
   const others = best.steps.flatMap((step, index) =>
-    withOtherFiles(step, best).flatMap((other) => orOneLess(best.steps.with(index, other)).slice(1)),
+    [...withOtherFiles(step, best), ...simplerSteps(step)].flatMap((other) =>
+      orOneLess(best.steps.with(index, other)).slice(1),
+    ),
   )
   trySimplest(
     search,
