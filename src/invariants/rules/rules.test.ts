@@ -176,7 +176,8 @@ describe('the judge and the reference agree', () => {
         for (const [name, [lines, targetState]] of Object.entries(wishes)) {
           const unit = readUnit(name, lines.join('\n'))
           units.set(name, { unit, targetState })
-          expect(asSets(tiesOf(unit))).toEqual(asSets(fleets.tiesOf(unit)))
+          const { after: _, before: __, ...ties } = tiesOf(unit) // the order of starts is systemd's, and fleet does not read it
+          expect(asSets(ties)).toEqual(asSets(fleets.tiesOf(unit)))
         }
         const there = (name: string) => units.get(name)?.unit
         for (const { unit } of units.values()) expect(hasAllItNeeds(unit, there)).toBe(!fleets.lacksUnit(unit, there))
