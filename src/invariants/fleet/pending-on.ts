@@ -8,7 +8,7 @@ import { conditionOf } from '../rules/conditions.ts'
 import { Settings } from '../../fleet/manager/read/settings.ts'
 import { tiesOf } from '../../fleet/manager/read/ties.ts'
 import type { Unit } from '../../fleet/unit.ts'
-import { aheadOf, hasAllItNeeds, onCall, startedWith } from '../rules/ties.ts'
+import { hasAllItNeeds, onCall, startedWith, withThoseBehind } from '../rules/ties.ts'
 import { areInConflict } from '../rules/units.ts'
 import { isAtRest, isStarting, isStartingOrStopping, isUnusable } from './shown-units.ts'
 import type { UnitProcesses } from './unit-processes.ts'
@@ -44,9 +44,9 @@ export function* pendingOn(known: KnownOfUnits, id: MachineId): Generator<string
   }
   const leftRunning = unknown.flatMap((name) => (isUnderWay(shown?.get(name)) && snapshot.jobs.get(name)?.unit) || [])
   const hasRival = (unit: Unit): boolean => leftRunning.some((other) => areInConflict(unit, other))
-  const restarts = ({ name }: Unit): boolean => shown?.get(name)?.sub === 'auto-restart'
-  const all = [...units.values()].map(({ unit }) => unit)
-  const anyRestarts = all.some(restarts)
+  const all = Array.from(units.values(), ({ unit }) => unit)
+  const restarting = all.filter(({ name }) => shown?.get(name)?.sub === 'auto-restart')
+  const behindRestart = withThoseBehind(restarting, all)
   for (const wanted of units.values()) {
     const { name } = wanted.unit
     const lacks = !hasAllItNeeds(wanted.unit, (other) =>
@@ -56,7 +56,7 @@ export function* pendingOn(known: KnownOfUnits, id: MachineId): Generator<string
       isCalled: called.has(name) || timed.has(name),
       lacks,
       isKeptOut: leftRunning.length > 0 && startedWith(wanted.unit, (other) => units.get(other)?.unit).some(hasRival),
-      isBehindRestart: anyRestarts && aheadOf(wanted.unit, all).some(restarts),
+      isBehindRestart: behindRestart.has(wanted.unit),
       mayWait: tiesOf(wanted.unit).starts.some((other) => isStarting(shown?.get(other))),
     })
     if (why !== undefined) yield why
@@ -97,7 +97,7 @@ interface Circumstances {
   readonly lacks: boolean
   /** It, or one that is started with it, conflicts with a unit that cannot be read, and so is left running. */
   readonly isKeptOut: boolean
-  /** One that is ordered before it waits out its `RestartSec=`, which no order cuts short. */
+  /** It, or one that is ordered before it, waits out its `RestartSec=`, which no order cuts short. */
   readonly isBehindRestart: boolean
   /** One that is started with it is still starting. Meanwhile it is shown as it was before, also as failed. */
   readonly mayWait: boolean

@@ -26,22 +26,21 @@ export const shutsOut = (one: Unit, other: Unit | undefined): boolean =>
 export const startedWith = (unit: Unit, there: (name: UnitName) => Unit | undefined): readonly Unit[] =>
   reached(unit, 'starts', there)
 
-/** Those of a machine's units whose starts systemd lets go ahead of this one's, also in turn. */
-export function aheadOf(unit: Unit, all: readonly Unit[]): readonly Unit[] {
-  const units = new Set([unit])
-  for (const one of units) {
-    for (const other of all) {
-      if (tiesOf(one).after.includes(other.name) || tiesOf(other).before.includes(one.name)) units.add(other)
-    }
-  }
-  return [...units].slice(1)
-}
+/** These units, and those of their machine whose starts systemd lets wait for theirs, also in turn. */
+export const withThoseBehind = (first: readonly Unit[], all: readonly Unit[]): ReadonlySet<Unit> =>
+  inTurn(first, (one) =>
+    all.filter((other) => tiesOf(other).after.includes(one.name) || tiesOf(one).before.includes(other.name)),
+  )
 
 /** The unit, and those that are there and that it has such a tie to, also in turn. */
-function reached(first: Unit, tie: Tie, there: (name: UnitName) => Unit | undefined): readonly Unit[] {
-  const units = new Set([first])
-  for (const unit of units) for (const next of tiesOf(unit)[tie].flatMap((name) => there(name) ?? [])) units.add(next)
-  return [...units]
+const reached = (first: Unit, tie: Tie, there: (name: UnitName) => Unit | undefined): readonly Unit[] => [
+  ...inTurn([first], (unit) => tiesOf(unit)[tie].flatMap((name) => there(name) ?? [])),
+]
+
+function inTurn(first: readonly Unit[], nextOf: (unit: Unit) => readonly Unit[]): ReadonlySet<Unit> {
+  const units = new Set(first)
+  for (const unit of units) for (const next of nextOf(unit)) units.add(next)
+  return units
 }
 
 /** Of the units of a machine, those that are only to be loaded, and that systemd may start because of one that is to run. */
