@@ -72,3 +72,21 @@ test('they come to rest; nothing runs after all were stopped, and all go', () =>
     { numRuns: 300, seed: 1 },
   )
 })
+
+test.each(['Requisite', 'Requires'])('a failure for %s= that leads back to itself is said to be endless', (needs) => {
+  const bench = new ManagerBench()
+  const files = {
+    'a.service': `[Unit]\n${needs}=b.service\nAfter=b.service\nOnFailure=c.service\n${service('ExecStart=app')}`,
+    'b.service': service('Type=oneshot', 'ExecStart=/bin/false'),
+    'c.service': `[Unit]\nWants=a.service\n${service('ExecStart=app')}`,
+  }
+  for (const [each, text] of Object.entries(files)) bench.do(bench.manager.load(each, text))
+  bench.do(bench.manager.reload())
+  bench.do(bench.manager.start('a.service'))
+  bench.pass(ENOUGH_MS)
+  expect(bench.recorded.at(-1)).toMatchObject({
+    unit: 'a.service',
+    says: 'its OnFailure= leads back to it, and systemd would go round that circle for ever',
+  })
+  expect(bench.state('c.service')).toBe('loaded active/running')
+})

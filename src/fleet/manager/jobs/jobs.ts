@@ -3,11 +3,12 @@
 //
 // Source: systemd.unit(5); src/core/job.c, job_is_runnable and job_finish_and_invalidate; src/core/unit.c, unit_notify.
 
-import { fail, ok, type Outcome, type Program } from '../../../runtime/operation.ts'
+import { fail, now, ok, type Outcome, type Program } from '../../../runtime/operation.ts'
 import type { UnitName } from '../../unit.ts'
 import type { LoadedUnit } from '../loaded-unit.ts'
 import { notFound } from '../read/not-found.ts'
 import { Links } from './links.ts'
+import { Rounds } from './rounds.ts'
 import { type JobKind, type Plan, planStart, planStop } from './plan.ts'
 
 interface Job {
@@ -26,6 +27,7 @@ export class Jobs {
   readonly #trigger: (name: UnitName) => Program<void>
   readonly #jobs = new Map<UnitName, Job>()
   readonly #seen = new Map<UnitName, Seen>()
+  readonly #rounds = new Rounds()
   #links = new Links()
   /** Whether `look` is running; `again`: something has changed meanwhile, and it makes another round. */
   #looking: 'no' | 'yes' | 'again' = 'no'
@@ -238,7 +240,11 @@ export class Jobs {
   }
 
   *#startAll(link: 'onFailure' | 'onSuccess', name: UnitName): Program<void> {
-    for (const other of this.#links.of(link, name)) yield* this.#trigger(other)
+    const others = this.#links.of(link, name)
+    if (others.length === 0) return
+    const endless = this.#rounds.whyEndless(name, link, yield* now())
+    if (endless !== undefined) return yield* this.#unit(name)?.failed('dependency', endless) ?? nothing()
+    for (const other of others) yield* this.#trigger(other)
   }
 }
 
