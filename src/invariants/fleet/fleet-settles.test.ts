@@ -95,6 +95,25 @@ describe('fleet-settles', () => {
     })
   })
 
+  test.each([
+    ['is undecided where they start each other', 'OnSuccess=a.service', 'undecided'],
+    ['is violated where only one starts the other', 'Description=no circle', 'violated'],
+  ])('with two jobs that take turns for ever it %s', (_, back, kind) => {
+    const job = (line: string) => `[Unit]\n${line}\n\n[Service]\nType=oneshot\nExecStart=/usr/bin/app\n`
+    const story = new FleetStory().create('a.service', job('OnSuccess=b.service')).create('b.service', job(back))
+    for (const name of ['a.service', 'b.service']) story.place(name, 'm0').claim(name, 'm0').load(name, 'm0')
+    settling(story.shows('a.service', 'm0', 'activating', 'start'))
+    for (let i = 0; i < 10; i++) {
+      const [ends, begins] = i % 2 === 0 ? ['a.service', 'b.service'] : ['b.service', 'a.service']
+      story
+        .wait(MOST_MS / 10)
+        .shows(begins, 'm0', 'activating', 'start')
+        .shows(ends, 'm0', 'inactive', 'dead')
+    }
+    const why = 'a.service is started on m0 again and again: a.service, b.service start each other in a circle'
+    expect(judged(story)).toMatchObject(kind === 'undecided' ? { kind, why } : { kind })
+  })
+
   test('is undecided where it was at rest, and a moment ago something happened', () => {
     const story = settling(running())
     expect(judged(story.wait(MOST_MS).displace(DB, 'm0'))).toMatchObject({ kind: 'undecided' })

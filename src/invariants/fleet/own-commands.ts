@@ -7,8 +7,9 @@ import type { EventOf } from '../../history/event.ts'
 import { clock } from '../history/clock.ts'
 import { type Settling, toleratedMs } from '../history/settling.ts'
 import type { View } from '../history/view.ts'
+import { circleOf } from '../rules/ties.ts'
 import { failedOn, lastStates, offOf, placeOf, statesOn } from './by-subject.ts'
-import { unitOf } from './registry-history.ts'
+import { registryOf, unitOf } from './registry-history.ts'
 import { isStarting, isStartingOrStopping } from './shown-units.ts'
 
 type State = EventOf<'unit.state'>
@@ -22,7 +23,10 @@ export function busyWithItself(view: View, settling: Settling, only?: string): s
     const { unit, hash, machine, at } = state
     const file = unit === (only ?? unit) && isStartingOrStopping(state) ? unitOf(view, unit, hash) : undefined
     if (file === undefined || offOf(view, machine).hasBetween(at, Infinity)) continue
-    const how = forLong(view, state, file, settling) ?? againAndAgain(view, state, file, settling)
+    const how =
+      forLong(view, state, file, settling) ??
+      againAndAgain(view, state, file, settling) ??
+      inACircle(view, state, file, settling)
     if (how !== undefined) return `${unit} ${how}`
   }
   return undefined
@@ -53,6 +57,22 @@ function againAndAgain(view: View, state: State, file: Unit, { settle, judged }:
   if (has(file, OWN_END)) return `is ended by systemd ${where}`
   return has(file, NO_LIMIT) ? `fails ${where}` : undefined
 }
+
+/** A circle of units that are only loaded is fleet's to end. */
+function inACircle(view: View, state: State, file: Unit, { settle, judged }: Settling): string | undefined {
+  const jobs = registryOf(view).at(-1)?.snapshot.jobs
+  const circle = circleOf(file, (name) => jobs?.get(name)?.unit)
+  const isWanted = circle.some(({ name }) => jobs?.get(name)?.targetState === 'launched')
+  if (!isWanted || !circle.some((unit) => has(unit, AT_ITS_END))) return undefined
+  const states = [...statesOn(view, placeOf(state)).between(settle.at, judged.at)]
+  const rounds = states.filter((each, i) => isStarting(each) && !isStarting(states[i - 1])).length
+  if (rounds < 3) return undefined
+  const names = circle.map(({ name }) => name).join(', ')
+  return `is started on ${state.machine} again and again: ${names} start each other in a circle`
+}
+
+/** With these its end starts others. */
+const AT_ITS_END = /^On(?:Success|Failure)$/
 
 /** With these it may take longer to stop than the cluster's `stopTimeoutMs`. */
 const OWN_STOP = /^(?:Timeout(?:Stop|Abort)?Sec|SendSIGKILL)$/

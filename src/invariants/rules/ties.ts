@@ -26,6 +26,12 @@ export const shutsOut = (one: Unit, other: Unit | undefined): boolean =>
 export const startedWith = (unit: Unit, there: (name: UnitName) => Unit | undefined): readonly Unit[] =>
   reached(unit, 'starts', there)
 
+/** The units that it may have started and that may have it started in turn, with itself; none where there is no such circle. */
+export const circleOf = (unit: Unit, there: (name: UnitName) => Unit | undefined): readonly Unit[] =>
+  startedWith(unit, there).filter((other) =>
+    startedWith(other, there).some((each) => tiesOf(each).starts.includes(unit.name)),
+  )
+
 /** These units, and those of their machine whose starts systemd lets wait for theirs, also in turn. */
 export const withThoseBehind = (first: readonly Unit[], all: readonly Unit[]): ReadonlySet<Unit> =>
   inTurn(first, (one) =>
