@@ -37,7 +37,6 @@ const limits = fc.record({
 const step = fc.oneof(
   { weight: 6, arbitrary: fc.record({ kind: fc.constant('put' as const), machine: machineId(), state: state() }) },
   { weight: 1, arbitrary: fc.record({ kind: fc.constant('remove' as const), machine: machineId() }) },
-  { weight: 1, arbitrary: fc.record({ kind: fc.constant('limits' as const), limits }) },
   { weight: 6, arbitrary: fc.record({ kind: fc.constant('wait' as const), duration }) },
 )
 
@@ -58,13 +57,12 @@ function state() {
 describe('counts', () => {
   test('equal a recount, after any sequence of changes and at any time', () => {
     fc.assert(
-      fc.property(limits, fc.array(step, { maxLength: 60 }), (first, steps) => {
-        let [now, current] = [1e12, first]
+      fc.property(limits, fc.array(step, { maxLength: 60 }), (current, steps) => {
+        let now = 1e12
         const counts = new GroupCounts(current)
         const instances = new Map<string, Instance>()
         for (const each of steps) {
           if (each.kind === 'wait') now += each.duration
-          else if (each.kind === 'limits') counts.setLimits((current = each.limits))
           else if (each.kind === 'remove') {
             counts.remove(each.machine)
             instances.delete(each.machine)

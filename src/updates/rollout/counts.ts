@@ -40,9 +40,9 @@ interface Entry {
   until: number
 }
 
-/** The counts of one group. Times are whole milliseconds; they only go forward. */
+/** The counts of one group under one policy. Times are whole milliseconds; they only go forward. */
 export class GroupCounts {
-  #limits: Limits
+  readonly #limits: Limits
   #now = -Infinity
   #due = new DueQueue()
   #queued = 0
@@ -80,15 +80,6 @@ export class GroupCounts {
     this.#tally(entry, -1)
     entry.until = Infinity
     this.#entries.delete(machine)
-  }
-
-  /** The policy has other limits. Counts all machines again if it does, which is O(n log n) and rare. */
-  setLimits(limits: Limits): void {
-    if (limits.periodMs === this.#limits.periodMs && limits.updateTimeoutMs === this.#limits.updateTimeoutMs) return
-    this.#limits = limits
-    for (const entry of this.#entries.values()) this.#tally(entry, -1)
-    this.#clearQueue()
-    for (const entry of this.#entries.values()) this.#enter(entry)
   }
 
   /** The counts at `at`, for the version that is being rolled out; null: none is. */
@@ -173,14 +164,12 @@ export class GroupCounts {
 
   /** Throws away what is queued in vain. Once per so many changes, so O(1) each. */
   #requeue(): void {
-    this.#clearQueue()
-    for (const entry of this.#entries.values()) this.#await(entry)
-  }
-
-  #clearQueue(): void {
     this.#due = new DueQueue()
     this.#queued = 0
-    for (const entry of this.#entries.values()) entry.until = Infinity
+    for (const entry of this.#entries.values()) {
+      entry.until = Infinity
+      this.#await(entry)
+    }
   }
 }
 

@@ -35,7 +35,7 @@ export class Fleet {
   catalogue: Catalogue = FRESH
   readonly instances = new Map<string, Instance>()
   readonly activities: (Activity | 'rollout-finished' | 'rollout-failed')[] = []
-  readonly counts: GroupCounts
+  counts: GroupCounts
 
   constructor(policy: Partial<Policy> = {}, ...versions: readonly string[]) {
     const limits = { periodMs: 15 * MINUTE, maxUpdatesPerPeriod: 2, updateTimeoutMs: 60 * MINUTE }
@@ -46,7 +46,8 @@ export class Fleet {
 
   policy(fields: Partial<Policy>): void {
     this.catalogue = done(setPolicy(this.catalogue, TRACK, fields))
-    this.counts.setLimits(this.group.policy)
+    this.counts = new GroupCounts(this.group.policy) // as the server counts anew
+    for (const instance of this.instances.values()) this.counts.put(instance, this.now)
   }
 
   get group(): { readonly policy: Policy } {
