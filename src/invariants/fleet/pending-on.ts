@@ -113,7 +113,7 @@ function pendingFor(
   const { name, hash, requirements } = unit
   if (state === undefined || state.hash !== hash) return `${name} is not loaded on ${id}`
   if (targetState === 'loaded' && isCalled) return undefined // it comes and goes with others, or whenever its timer says
-  if (isCalled && state.active === 'activating' && processes.hasRun(id, name)) return undefined // so does one that was started
+  if (isCalled && state.active === 'activating' && processes.hasStartedOnce(id, name)) return undefined // so does one that has run
   if (isStartingOrStopping(state)) return `${name} is ${state.active} on ${id}`
   if (targetState === 'loaded') return state.active === 'active' ? `${name} still runs on ${id}` : undefined
   if (isKeptOut && isAtRest(state)) return undefined

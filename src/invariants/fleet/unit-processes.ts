@@ -3,6 +3,7 @@
 
 import type { Event, EventOf, MachineId } from '../../history/event.ts'
 import { toldBy } from '../history/told-by.ts'
+import { placeOf } from './by-subject.ts'
 import { isStarting } from './shown-units.ts'
 
 type Up = EventOf<'unit.up'>
@@ -20,6 +21,8 @@ export class UnitProcesses {
   readonly #claimed = new Set<string>()
   /** By unit and id, the machines on which it has run, or could not be started, since it was to be started there. */
   readonly #tried = new Map<string, Map<MachineId, Set<MachineId>>>()
+  /** By unit and id, those whose first start since then is over. */
+  readonly #startedOnce = new Set<string>()
   /** Units that a machine's fence killed, and that nobody has tried to start there since. */
   readonly #fenced = new Map<MachineId, Set<string>>()
   /** Units whose target state is not launched. */
@@ -95,6 +98,8 @@ export class UnitProcesses {
     else if (active === 'deactivating' && this.#recalled.has(unit) && this.runs(id, unit)) {
       this.#stopped.set(unit, (this.#stopped.get(unit) ?? new Set()).add(id))
     }
+    if (!this.hasRun(id, unit)) this.#startedOnce.delete(placeOf(state))
+    else if (!isStarting(state)) this.#startedOnce.add(placeOf(state))
   }
 
   /** The target state of a unit was written, or is gone with it. */
@@ -140,6 +145,11 @@ export class UnitProcesses {
   /** Since it was loaded there, and since the machine got the right to run it. */
   hasRun(id: MachineId, unit: string): boolean {
     return (this.#tried.get(unit)?.get(id)?.size ?? 0) > 0
+  }
+
+  /** The same, and that start is over: a job has run to its end. */
+  hasStartedOnce(id: MachineId, unit: string): boolean {
+    return this.hasRun(id, unit) && this.#startedOnce.has(placeOf({ unit, machine: id }))
   }
 
   /** Whether the machine's fence killed it, and nobody has tried to start it there since. */
