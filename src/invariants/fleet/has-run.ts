@@ -9,7 +9,7 @@ import { Spans } from '../history/spans.ts'
 import type { Reboot, View } from '../history/view.ts'
 import { tiesOf, triggeredBy } from '../../fleet/manager/read/ties.ts'
 import { type ActiveTime, activeTimesOf } from './active-times.ts'
-import { byFleetId, offOf, placeByFleetId, statesOn, timelinesOf } from './by-subject.ts'
+import { byFleetId, failedOn, offOf, placeByFleetId, placeOf, statesOn, timelinesOf } from './by-subject.ts'
 import { isOwnEnd } from './copies.ts'
 import { everyUnitOf, registryDuring } from './registry-history.ts'
 
@@ -48,6 +48,16 @@ export function ranFrom(view: View, unit: Unit, stay?: Stay): number | undefined
     (time) =>
       lasted(time) >= START_MS || (!alone.has(time) && lasted(time) > (time.end ? longestAlone : longestExited)),
   )?.from.at
+}
+
+/** Whether a job has failed by itself during a stay, and not ended well since. One that was killed or stopped half-way has not. */
+export function failedLast(view: View, unit: Unit, { machine, since }: Stay): boolean {
+  const failed = failedOn(view, placeOf({ unit: unit.name, machine })).lastUntil(Infinity)
+  if (failed === undefined || failed.at < since || failed.result === 'signal') return false
+  const downs = [...downsOf(view, unit.name).between(since, failed.at + CLOCK_SLACK_MS)]
+  const last = downs.findLast((down) => byFleetId(down, view) === machine)
+  if (last !== undefined && !isOwnEnd(last)) return false
+  return ranFrom(view, unit, { machine, since: failed.at + 1 }) === undefined
 }
 
 const isOneshot = ({ options }: Unit): boolean =>

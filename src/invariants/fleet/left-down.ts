@@ -10,7 +10,7 @@ import { tiesOf } from '../../fleet/manager/read/ties.ts'
 import { activeTimesOf } from './active-times.ts'
 import { byFleetId, failedOn, lastStatesOf, offOf, placeOf, statesOn, timelinesOf } from './by-subject.ts'
 import { lostContainer } from './detached.ts'
-import { isFailure, isJob, ranFrom, START_MS, type Stay, wentWithAnother } from './has-run.ts'
+import { failedLast, isFailure, isJob, ranFrom, START_MS, type Stay, wentWithAnother } from './has-run.ts'
 import { changesOf, registryOf } from './registry-history.ts'
 import { answeringOf } from './serving.ts'
 import { whyNotRun } from './why-not-run.ts'
@@ -41,6 +41,7 @@ export function leftDown(view: View, name: string): string | undefined {
 function isDown(view: View, { jobs }: Snapshot, unit: Unit, last: State, stay: Stay): boolean {
   const failed = hasFailed(view, last, stay.since)
   const rests = last.active === 'inactive' || last.active === 'failed'
+  if (isJob(view, unit) && failedLast(view, unit, stay)) return true
   if (!rests || isJob(view, unit)) return failed && ranFrom(view, unit, stay) === undefined
   const time = activeTimesOf(view)
     .get(unit.name)

@@ -5,8 +5,8 @@ import type { Unit } from '../../fleet/unit.ts'
 import { eventsOf } from '../history/kinds.ts'
 import type { View } from '../history/view.ts'
 import { acceptsItself, triggeredBy } from '../../fleet/manager/read/ties.ts'
-import { lastStates, lastStatesOf, placeOf } from './by-subject.ts'
-import { ranFrom } from './has-run.ts'
+import { lastStates, lastStatesOf, offOf, placeOf } from './by-subject.ts'
+import { failedLast, ranFrom } from './has-run.ts'
 import { registryOf } from './registry-history.ts'
 import { whyNotRun } from './why-not-run.ts'
 
@@ -25,14 +25,19 @@ export function loneTrigger(view: View, unit: Unit): string | undefined {
   return lone && `has nothing to start on ${lone.machine}: ${service} is not there (MachineOf= keeps the two together)`
 }
 
-/** The same where its service is only loaded, and has done nothing but fail. */
+/** The same where its service is only loaded, and has done nothing but fail, or failed the last time. */
 export function failingTrigger(view: View, unit: Unit): string | undefined {
   const name = triggeredBy(unit)
   const job = name === undefined ? undefined : registryOf(view).at(-1)?.snapshot.jobs.get(name)
   if (job?.unit === undefined || job.targetState !== 'loaded' || view.expected.notRunning.has(job.name))
     return undefined
   const hasFailed = eventsOf(view, 'unit.failed').some((failed) => failed.unit === job.name)
-  return hasFailed && ranFrom(view, job.unit) === undefined
-    ? `starts ${job.name}, which ${whyNotRun(view, job.name)}`
-    : undefined
+  if (!hasFailed) return undefined
+  if (ranFrom(view, job.unit) === undefined) return `starts ${job.name}, which ${whyNotRun(view, job.name)}`
+  const { unit: file } = job
+  const stay = lastStatesOf(view, job.name)
+    .filter(({ load }) => load === 'loaded')
+    .map(({ machine }) => ({ machine, since: offOf(view, machine).lastUntil(Infinity)?.at ?? 0 }))
+    .find((each) => failedLast(view, file, each))
+  return stay && `starts ${job.name}, which had run, and in the end ${whyNotRun(view, job.name, stay)}`
 }
