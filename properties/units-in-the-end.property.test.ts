@@ -40,6 +40,7 @@ const SIDEKICK = start(
   'After=web.service',
 )
 const TIMER = brought('start-unit', 'job.timer', ['[Timer]', 'OnActiveSec=1', '[X-Fleet]', 'MachineOf=job.service'])
+const OFTEN = { ...TIMER, file: TIMER.file.replace('OnActiveSec=1', 'OnCalendar=*:*:0/20') }
 const SOCKET = brought('start-unit', 'web.socket', [
   '[Socket]',
   'ListenStream=90',
@@ -102,6 +103,30 @@ test.each<[string, readonly object[], RegExp]>([
     'a job of a timer',
     [load('job.service', 'Type=oneshot', 'ExecStart=/bin/false'), TIMER, WAIT],
     /^job.timer starts job.service, which failed/,
+  ],
+  [
+    'a job of a timer that ends well only the first time',
+    [start('job.service', 'Type=oneshot', `ExecStart=${ONCE}`), OFTEN, WAIT],
+    /^job.service had run, and is down in the end: .* is already in use/,
+  ],
+  [
+    'such a job that is only loaded',
+    [load('job.service', 'Type=oneshot', `ExecStart=${ONCE}`), OFTEN, WAIT],
+    /^job.timer starts job.service, which had run, and in the end failed .* is already in use/,
+  ],
+  [
+    'a unit that follows one that nobody has brought',
+    [start('web.service', APP), start('side.service', APP, '[X-Fleet]', 'MachineOf=webb.service')],
+    /^side.service has not run: no machine can take it .*webb.service/,
+  ],
+  [
+    'a unit that follows one that follows it',
+    [
+      start('web.service', APP),
+      start('a.service', APP, '[X-Fleet]', 'MachineOf=b.service'),
+      start('b.service', APP, '[X-Fleet]', 'MachineOf=a.service'),
+    ],
+    /^a.service has not run: no machine can take it/,
   ],
   [
     'a socket that comes after its service',
@@ -201,6 +226,14 @@ test.each<[string, readonly object[]]>([
     [start('job.service', 'Type=oneshot', 'ExecStart=/bin/false', 'SuccessExitStatus=1')],
   ],
   ['a job of a timer that is no oneshot', [start('job.service', 'ExecStart=/usr/bin/sleep 1'), TIMER, WAIT]],
+  [
+    'a long job that is started beside its timer',
+    [start('job.service', 'Type=oneshot', 'ExecStart=/usr/bin/docker run --rm job'), TIMER],
+  ],
+  [
+    'a job that its timer starts again and again',
+    [load('job.service', 'Type=oneshot', 'ExecStart=/bin/true'), OFTEN, WAIT],
+  ],
   ['a socket that its service requires', [start('web.service', APP, '[Unit]', 'Requires=web.socket'), SOCKET]],
   ['a socket whose service is only loaded', [load('web.service', APP), SOCKET]],
 ])('%s passes', (_, steps) => expect(said(steps)).toBe('holds'))

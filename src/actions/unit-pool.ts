@@ -113,11 +113,11 @@ function needingAmong(units: readonly DrawnUnit[], parsed: Parsed): Pick<UnitPoo
 /** Drawn one by one, three units that run only together are hardly ever all there. The more they are, the more often they are drawn. */
 function podsAmong(units: readonly DrawnUnit[], parsed: Parsed): Pick<UnitPool, 'pod'> {
   const byName = new Map(units.map((unit) => [unit.name, unit]))
-  const peersOf = (unit: DrawnUnit): readonly DrawnUnit[] =>
+  const drawnPeers = (unit: DrawnUnit): readonly DrawnUnit[] =>
     requirementsOf(unit.name, parsed.get(unit) ?? []).peers.flatMap((peer) => byName.get(peer) ?? [])
   const pods = units.flatMap((unit) => {
     const pod = new Set([unit])
-    for (const each of pod) for (const peer of peersOf(each)) pod.add(peer)
+    for (const each of pod) for (const peer of drawnPeers(each)) pod.add(peer)
     return pod.size === 1 ? [] : { weight: (pod.size - 1) ** 2, arbitrary: fc.constant([...pod].toReversed()) }
   })
   return pods.length === 0 ? {} : { pod: fc.oneof(...pods) }
@@ -159,6 +159,10 @@ export const nextVersionOf = ({ name, text }: DrawnUnit): DrawnUnit => ({
 /** The units that systemd may start because this one names them. */
 export const startsOf = ({ name, text }: DrawnUnit): readonly string[] =>
   tiesOf({ name, options: parseTypedUnitFile(text) }).starts
+
+/** The units that have to be on its machine (`MachineOf`). */
+export const peersOf = ({ name, text }: DrawnUnit): readonly string[] =>
+  requirementsOf(name, parseTypedUnitFile(text)).peers
 
 /** The template that a unit is an instance of, or that it is itself; undefined: neither. */
 export const templateOf = (unit: string): string | undefined => nameInfo(unit)?.template

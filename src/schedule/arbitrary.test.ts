@@ -13,6 +13,7 @@ import { isFault } from './kinds.ts'
 import { type JsonSchema, jsonSchemaOf } from './schema-walk.ts'
 import { topologySchema } from './setting-schema.ts'
 import type { Schedule, Step } from './schedule.ts'
+import { unitsOf } from './with-units.ts'
 
 const of = <K extends Step['do']>({ steps }: Schedule, kind: K) =>
   steps.filter((step): step is Extract<Step, { readonly do: K }> => step.do === kind)
@@ -243,4 +244,23 @@ test('units of the samples need not run, and those of a person are to', () => {
   const own = ownUnits([{ name: 'my-app@.service', text: '[Service]\nExecStart=/opt/serve\n' }])
   expect(drawn().some(({ expect: expected }) => expected?.notRunning?.includes('my-app@1.service'))).toBe(true)
   expect(drawn(own).filter(({ expect: expected }) => expected !== undefined)).toEqual([])
+})
+
+test('but for one whose peer was not drawn, also in turn', () => {
+  const follows = (peer: string) => `[Service]\nExecStart=/opt/serve\n[X-Fleet]\nMachineOf=${peer}\n`
+  const units = ownUnits([
+    { name: 'a.service', text: '[Service]\nExecStart=/opt/serve\n' },
+    { name: 'b.service', text: follows('a.service') },
+    { name: 'c.service', text: follows('b.service') },
+  ])
+  const excusedWith = new Map<string, string>()
+  for (const schedule of fc.sample(scheduleArbitrary({ fleet: 'always', units }), { numRuns: 200, seed: 1 })) {
+    const letters = (names: readonly string[] = []) =>
+      names
+        .map((name) => name[0])
+        .toSorted()
+        .join('')
+    excusedWith.set(letters(unitsOf(schedule).map(({ name }) => name)), letters(schedule.expect?.notRunning))
+  }
+  expect(Object.fromEntries(excusedWith)).toMatchObject({ abc: '', ab: '', ac: 'c', bc: 'bc' })
 })

@@ -12,7 +12,14 @@ import { barrageArbitrary } from './barrage-arbitrary.ts'
 import { policed } from './calendar-arbitrary.ts'
 import { withChannels } from './channels-arbitrary.ts'
 import { withDisabledEngines } from './disabled-engine-arbitrary.ts'
-import { withFleet, withFleetTimesIfNeeded, withHabits, withNeededLoaded, withoutDuty } from './fleet-arbitrary.ts'
+import {
+  withFleet,
+  withFleetTimesIfNeeded,
+  withHabits,
+  withNeededLoaded,
+  withoutDuty,
+  withoutDutyAlone,
+} from './fleet-arbitrary.ts'
 import { withTimeForFloors } from './left-behind-arbitrary.ts'
 import { withLateChanges } from './late-changes-arbitrary.ts'
 import { atAnyEdge } from './own-calendar.ts'
@@ -141,7 +148,8 @@ function schedulesOf(options: ScheduleOptions): fc.Arbitrary<Schedule> {
   const ofEveryKind = mayBeCalm ? fc.oneof({ weight: 7, arbitrary: storms }, fc.noBias(calmDays)) : storms
   const whole = maxSteps === undefined ? ofEveryKind : stories
   const drawn = topology ? whole : whole.map(withDisabledEngines)
-  return units === SAMPLE_UNITS ? drawn.map(withNeededLoaded).map(withHabits).map(withoutDuty) : drawn // a person's own units are to run as they are
+  if (units !== SAMPLE_UNITS) return drawn.map(withoutDutyAlone) // a person's own units are to run as they are
+  return drawn.map(withNeededLoaded).map(withHabits).map(withoutDuty)
 }
 
 function settings(options: ScheduleOptions): fc.Arbitrary<Setting> {

@@ -1,6 +1,4 @@
 import { hasFleet } from '../../machine/topology.ts'
-import { decide } from '../../fleet/placement/decide.ts'
-import { desiredOn } from '../../fleet/placement/desired.ts'
 import { nameInfo } from '../../fleet/unit-file/names.ts'
 import type { Unit } from '../../fleet/unit.ts'
 import { activeTimesOf } from './active-times.ts'
@@ -11,17 +9,17 @@ import { leftDown } from './left-down.ts'
 import { failingTrigger, loneTrigger } from './triggers.ts'
 import { clock } from '../history/clock.ts'
 import { changesOf, registryDuring, registryOf } from './registry-history.ts'
-import type { RegistryVersion } from './registry-version.ts'
 import { answeringOf, canAnswer } from './serving.ts'
 import type { View } from '../history/view.ts'
 import { conditionOf } from '../rules/conditions.ts'
 import { isSilent } from './silence.ts'
 import { whyNotRun } from './why-not-run.ts'
+import { fitsNoCluster, isUnplaceable } from './without-place.ts'
 
 /**
  * Promises about a unit say nothing if it never ran or did not come back, so the verdict is then undecided. It is never a violation: whether an
  * app runs is up to its owner. Units that need not run are named in the schedule (`expect.notRunning`). A unit that no
- * machine can take is excused as long as others run.
+ * machine can take is excused as long as others run, if other machines could.
  */
 export const steadyState: Invariant = {
   id: 'steady-state',
@@ -32,8 +30,9 @@ export const steadyState: Invariant = {
   judge(view) {
     if (!hasFleet(view.topology)) return held(0)
     const started = startedUnits(view)
-    const placed = started.filter(({ name }) => !isUnplaceable(view, name))
-    const counted = placed.length === 0 ? started : placed
+    const homeless = new Set(started.filter(({ name }) => isUnplaceable(view, name)))
+    const isExcused = (each: Started): boolean => homeless.has(each) && !fitsNoCluster(view, each.unit)
+    const counted = homeless.size === started.length ? started : started.filter((each) => !isExcused(each))
     const missing = [...refused(view), ...counted.flatMap((unit) => whatIsMissing(view, unit))]
     return missing.length === 0 ? held(counted.length) : undecided(inShort(missing))
   },
@@ -67,19 +66,6 @@ function startedUnits(view: View): readonly Started[] {
   }
   return [...started.values()]
 }
-
-/** No machine could take it when it was last to run, and none ever had it. */
-function isUnplaceable(view: View, name: string): boolean {
-  if (activeTimesOf(view).has(name)) return false
-  const snapshot = registryOf(view).findLast((version) => isToRun(version, name))?.snapshot
-  const job = snapshot?.jobs.get(name)
-  if (snapshot === undefined || job?.unit === undefined) return false
-  if (!job.unit.requirements.global) return decide(snapshot).waiting.includes(name)
-  return [...snapshot.machines.keys()].every((machine) => !desiredOn(snapshot, machine).units.has(name))
-}
-
-const isToRun = ({ snapshot }: RegistryVersion, name: string): boolean =>
-  snapshot.jobs.get(name)?.targetState === 'launched'
 
 /** Units whose start was refused, and that the registry never had. */
 function* refused(view: View): Generator<string> {
