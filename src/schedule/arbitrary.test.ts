@@ -257,7 +257,7 @@ test('but for one whose peer was not drawn, also in turn', () => {
   for (const schedule of fc.sample(scheduleArbitrary({ fleet: 'always', units }), { numRuns: 200, seed: 1 })) {
     const letters = (names: readonly string[] = []) =>
       names
-        .map((name) => name[0])
+        .map((name) => name.charAt(0))
         .toSorted()
         .join('')
     excusedWith.set(letters(unitsOf(schedule).map(({ name }) => name)), letters(schedule.expect?.notRunning))
