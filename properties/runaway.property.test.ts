@@ -6,7 +6,7 @@ import { runTrialNow } from '../src/harness/trial.ts'
 import type { Platform } from '../src/machine/platform.ts'
 import { reference } from '../src/machine/reference.ts'
 import { QUICK, REALISTIC } from '../src/machine/tuning.ts'
-import { now, type Program, sleep } from '../src/runtime/operation.ts'
+import { now, type Program, receive, sleep } from '../src/runtime/operation.ts'
 import { cluster } from '../src/schedule/arbitrary.ts'
 import type { Schedule } from '../src/schedule/schedule.ts'
 import { simWorld } from '../src/worlds/sim/sim-world.ts'
@@ -50,6 +50,55 @@ test.each(platforms)('a program that never waits has crashed: $name', (platform)
   expect(judgement.assumptions.filter(({ broken }) => broken)).toEqual([])
   expect([judgement.verdict, violatedBy(judgement)]).toEqual(['violated', ['no-crash']])
   expect(recording.events.at(-1)).toMatchObject({ kind: 'program.crashed', source: 'm0.1', final: true })
+})
+
+test.each<[string, (...given: Parameters<Platform['lockDaemon']>) => unknown, RegExp]>([
+  [
+    'sleeps for NaN',
+    function* () {
+      yield* sleep(NaN)
+    },
+    /sleep was given NaN, expected milliseconds\\n +at [^\\]*runaway\.property/,
+  ],
+  [
+    'sleeps for a setting that is not there',
+    function* () {
+      yield* sleep(undefined as never)
+    },
+    /was given undefined/,
+  ],
+  [
+    'waits for a message for NaN',
+    function* (_, notices) {
+      yield* receive(notices, NaN)
+    },
+    /receive was given NaN/,
+  ],
+  [
+    'forgets the star',
+    function* (...given) {
+      yield reference.lockDaemon(...given)
+    },
+    /the star is missing/,
+  ],
+  [
+    'yields a promise',
+    function* () {
+      yield Promise.resolve()
+    },
+    /it yields a promise/,
+  ],
+  [
+    'yields nothing',
+    function* () {
+      yield
+    },
+    /what is no operation/,
+  ],
+])('so has one that %s, and it is told why', (_, lockDaemon, why) => {
+  const { judgement, recording } = runTrialNow(simWorld, schedule, { ...reference, lockDaemon } as Platform)
+  expect(violatedBy(judgement)).toContain('no-crash')
+  expect(JSON.stringify(recording.events.find(({ kind }) => kind === 'program.crashed'))).toMatch(why)
 })
 
 test('one that waits has not, however long the schedule is: then it is the harness that gives up', () => {

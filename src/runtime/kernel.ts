@@ -21,6 +21,7 @@ import {
   type Spawn,
 } from './operation.ts'
 import { Task } from './task.ts'
+import { notAnOperation, Thrown } from './thrown.ts'
 import type { Timers } from './timers.ts'
 
 const DEADLINE: Received<never> = { kind: 'deadline' }
@@ -194,8 +195,8 @@ export class Kernel {
     }
   }
 
-  #interpret(task: Task<unknown>, operation: Operation<unknown>): unknown {
-    switch (operation.kind) {
+  #interpret(task: Task<unknown>, operation: Operation<unknown> | undefined): unknown {
+    switch (operation?.kind) {
       case 'now':
         return this.timers.now()
       case 'wall-clock':
@@ -255,6 +256,8 @@ export class Kernel {
         this.#race(task, (operation as FirstOf<{ readonly [name: string]: Program<unknown> }>).programs)
         return WAIT
       }
+      default:
+        return notAnOperation(operation)
     }
   }
 
@@ -293,13 +296,5 @@ export class Kernel {
     if (ending.kind === 'threw' && !heard) task.host.crashed(task.name, ending.error)
     for (const listener of task.onEnd) listener(ending)
     task.dropped?.()
-  }
-}
-
-/** An error to be thrown into the task that waits. */
-class Thrown {
-  readonly error: unknown
-  constructor(error: unknown) {
-    this.error = error
   }
 }

@@ -204,6 +204,14 @@ export class Record extends Operation<void> {
   }
 }
 
+/** NaN has no place among timers, and would stop all of them. It is refused here, where the stack still has the caller's line. */
+function aTime(ms: number, call: (...given: never[]) => unknown): number {
+  if (!Number.isNaN(Number(ms))) return ms
+  const error = new TypeError(`${call.name} was given ${String(ms)}, expected milliseconds`)
+  Error.captureStackTrace(error, call)
+  throw error
+}
+
 const NOW = new Now()
 const WALL_CLOCK = new WallClock()
 
@@ -212,9 +220,9 @@ export const now = (): Operation<number> => NOW
 /** Milliseconds since the run began by the host's wall clock, which may be set forward and back. For times of day only. */
 export const wallClock = (): Operation<number> => WALL_CLOCK
 /** Resumes no sooner than `ms` milliseconds from now. */
-export const sleep = (ms: number): Operation<void> => new SleepUntil(ms, true)
+export const sleep = (ms: number): Operation<void> => new SleepUntil(aTime(ms, sleep), true)
 /** Resumes no sooner than `at` milliseconds after the run began. */
-export const sleepUntil = (at: number): Operation<void> => new SleepUntil(at, false)
+export const sleepUntil = (at: number): Operation<void> => new SleepUntil(aTime(at, sleepUntil), false)
 /** An integer from 0 up to, but not including, `bound`, from the host's own stream. */
 export const random = (bound: number): Operation<number> => new Random(bound)
 /** Starts a child. It ends with its parent: a task that finishes or is dropped drops all that it spawned. */
@@ -229,7 +237,7 @@ export const firstOf = <P extends Programs>(programs: P): Operation<Winner<P>> =
 export const send = <T>(mailbox: Mailbox<T>, message: T): Operation<void> => new Send(mailbox, message)
 /** Takes the oldest message, waiting at most `withinMs` milliseconds (for ever when left out). */
 export const receive = <T>(mailbox: Mailbox<T>, withinMs = Infinity): Operation<Received<T>> =>
-  new Receive(mailbox, withinMs)
+  new Receive(mailbox, aTime(withinMs, receive))
 /**
  * Takes the oldest message, waiting until the time `until()`. If that moves to later meanwhile, the wait lasts longer, without
  * resuming the program. Whoever moves it to earlier must send a message.
