@@ -101,6 +101,20 @@ describe('the command line', () => {
     expect(held.stderr).toBe('')
   })
 
+  test.each(['run talk/trio', 'hunt --runs 1 --seed 1 --workers 1'])(
+    '%s --json is JSON though the platform logs',
+    (typed) => {
+      const from = JSON.stringify(new URL('../src/machine/reference.ts', import.meta.url))
+      const platform = file(
+        'logs.mjs',
+        `import { reference } from ${from}\nconsole.log('loaded')\nexport default reference\n`,
+      )
+      const { stdout, stderr } = seatrial(...typed.split(' '), '--platform', platform, '--json', '--out', 'logs')
+      expect(JSON.parse(stdout)).toMatchObject({ seatrial: 'result' })
+      expect(stderr).toContain('loaded')
+    },
+  )
+
   test('shows what a run that was killed had, and says that it is not whole', () => {
     const whole = join(folder, 'greedy', 'history.jsonl')
     mkdirSync(join(folder, 'killed'))

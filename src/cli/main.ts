@@ -7,7 +7,7 @@ import { ASKED, completionOf, type Shell, SHELLS } from './completion/scripts.ts
 import { EXIT, explain, type ExitCode } from './exit.ts'
 import { tellOfRepeats } from './given-twice.ts'
 import { Interrupted } from './interrupt.ts'
-import { paint, print, warn } from './terminal.ts'
+import { logToStandardError, paint, print, warn } from './terminal.ts'
 import { version } from './version.ts'
 
 type Action<Given extends unknown[]> = (...given: Given) => Promise<ExitCode>
@@ -289,6 +289,7 @@ process.on('exit', (code) => {
   process.exitCode = verdict === undefined || (outputLost && verdict === EXIT.holds) ? EXIT['harness-fault'] : verdict
 })
 
+logToStandardError()
 process.exitCode = verdict = await main()
 // a platform or a promise of one's own may have left a timer, which would keep the process for ever
 setTimeout(() => process.stdout.write('', () => process.exit()), 1_000).unref()

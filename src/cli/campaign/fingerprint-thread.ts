@@ -25,6 +25,8 @@ async function look(path: string | undefined): Promise<Loaded> {
   await import('../../index.ts')
   const { loadPlatform } = await import('../platforms.ts')
   const { ownPromises } = await import('../own-promises.ts')
+  const { logToStandardError } = await import('../terminal.ts')
+  logToStandardError()
   const seatrial = taken()
   const { platform } = await loadPlatform(path)
   await ownPromises()

@@ -24,6 +24,7 @@ import { ownPromises } from '../own-promises.ts'
 import { PlatformUnfit } from '../../worlds/platform-unfit.ts'
 import { loadPlatform } from '../platforms.ts'
 import { boundedSim, guardProcess, straysHappen } from '../subject.ts'
+import { logToStandardError } from '../terminal.ts'
 import { idleTrial, whyIdle } from './calm-trial.ts'
 import type { Quiet } from './news.ts'
 import { type Shard, Shared } from './shared.ts'
@@ -177,6 +178,7 @@ async function work({ job, cells }: ThreadData): Promise<void> {
   }
 }
 
+logToStandardError()
 const guard = guardProcess()
 process.on('uncaughtExceptionMonitor', () => guard[Symbol.dispose]()) // Node ends the thread by process.exit
 try {
