@@ -37,6 +37,16 @@ test('what did not happen in a rollout that was given up is not called never', (
   expect(printed({ all: spread(HOUR, Infinity) }, { cutMs: 72 * HOUR })).toContain('1 h, over 3 days 0 h')
 })
 
+test.each([
+  [false, 'etcd: m0 is gone, and 1 of 1 other stays on the old release, until somebody types: locksmithctl unlock m0'],
+  [true, "etcd: m0 is gone, and the store's majority with it: in no group"],
+])('a command is given only where the store would hear it (it is lost: %s)', (losesStore, line) => {
+  const loss = { group: 'etcd', machine: 'm0', others: 1, stuck: 1, waiting: 0, remedy: 'locksmithctl unlock m0' }
+  const text = printed({}, { losses: [{ ...loss, losesStore }] })
+  expect(text).toContain(line)
+  expect(text.includes('unlock')).toBe(!losesStore)
+})
+
 test('a group that does not reboot by itself is named', () => {
   const machines = cluster({ both: 3 }).machines.map((machine) => ({ ...machine, strategy: 'off' as const }))
   expect(printed({})).not.toContain('strategy off')

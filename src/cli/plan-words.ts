@@ -134,13 +134,17 @@ function printFreezes(plan: Plan, plans: readonly Plan[]): void {
 }
 
 function printLosses(plan: Plan, plans: readonly Plan[]): void {
-  const harmful = plan.losses.filter(({ stuck, waiting }) => stuck + waiting > 0)
+  const harmful = plan.losses.filter(({ stuck, waiting, losesStore }) => stuck + waiting > 0 || losesStore)
   if (harmful.length === 0) return
   print()
   const when = plans.length > 1 ? `With ${atOnce(plan)} at once, if` : 'If'
   print(`${when} the first machine that reboots never comes back:`)
-  for (const { group, machine, others, stuck, waiting, remedy } of harmful) {
-    if (stuck > 0) {
+  for (const { group, machine, others, stuck, waiting, losesStore, remedy } of harmful) {
+    if (losesStore) {
+      print(
+        `  ${nameOf(group)}: ${machine} is gone, and the store's majority with it: in no group can a lock be taken or freed, until it is back or the store is restored`,
+      )
+    } else if (stuck > 0) {
       print(
         `  ${nameOf(group)}: ${machine} is gone, and ${stuck} of ${count(others, 'other')} ${others === 1 ? 'stays' : 'stay'} on the old release, until somebody types: ${remedy}`,
       )

@@ -26,6 +26,7 @@ export interface Arrival {
   readonly rebootsMs: number | undefined
   /** How long it was ready to reboot and another one had the lock. Infinity: it still waited at the end. */
   readonly waitedMs: number
+  readonly hasWindow: boolean
   /** The first window that was open after the publication was over, and the machine had not begun to reboot. */
   readonly missedWindow: boolean
 }
@@ -48,6 +49,7 @@ export function arrivalsIn({ topology, startsAt }: Schedule, events: readonly Ev
         ...{ machine: spec.id, group: spec.group, waitedMs: waits ? Infinity : waitedMs },
         afterMs: good && good - published,
         rebootsMs: rebooted && rebooted - published,
+        hasWindow: window !== undefined,
         missedWindow: window !== undefined && (rebooted === undefined || rebooted - published > closesMs),
       }
     })

@@ -45,7 +45,7 @@ export function figuresOf(rollouts: readonly (readonly Arrival[])[], spanMs: num
       all: spread(times.map((sorted) => sorted.at(-1) ?? 0)),
       wait: spread(each.map((arrivals) => Math.max(...arrivals.map(({ waitedMs }) => waitedMs)))),
       left: spread(each.map((arrivals) => arrivals.filter(({ missedWindow }) => missedWindow).length)),
-      hasWindows: each.some((arrivals) => arrivals.some(({ missedWindow }) => missedWindow)),
+      hasWindows: each.some((arrivals) => arrivals.some(({ hasWindow }) => hasWindow)),
       curve: Array.from({ length: CURVE }, (_, step) => {
         const until = ((step + 1) / CURVE) * spanMs
         return all.filter((after) => after <= until).length / Math.max(1, all.length)

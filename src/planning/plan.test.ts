@@ -92,6 +92,19 @@ test('a machine that never comes back holds up its group, until its slot is free
   expect(planned(pool(), 2).losses).toMatchObject([{ stuck: 0 }])
 })
 
+test.each([
+  [2, true],
+  [3, false],
+])('of %i members, that one takes the store with it: %s', (both, losesStore) => {
+  const machines = cluster({ both }).machines.map((machine) => ({ ...machine, channel: 'stable' }))
+  expect(planned({ machines }).losses).toMatchObject([{ losesStore }])
+})
+
+test('a group has its windows also where no machine misses one', () => {
+  const figures = appOf(planned(pool({ window: { start: '00:00', length: '23h' } })))
+  expect(figures).toMatchObject({ hasWindows: true, left: { most: 0 } })
+})
+
 test('a rollout has time for machines that soak, and says where it was given up', () => {
   const hour = 3_600_000
   const soaking = planned(pool({ soakMs: 20 * hour }))

@@ -4,7 +4,7 @@ import type { MachineId } from '../history/event.ts'
 import { violatedBy } from '../harness/judge.ts'
 import { runTrialNow } from '../harness/trial.ts'
 import { reference } from '../machine/reference.ts'
-import { groupsOf, type Topology } from '../machine/topology.ts'
+import { groupsOf, majorityOf, membersOf, type Topology } from '../machine/topology.ts'
 import type { InstantWorld } from '../worlds/world.ts'
 import { type Arrival, arrivalsIn, publishedAt, type Rollout } from './arrivals.ts'
 import { type GroupFigures, figuresOf, spanOf } from './figures.ts'
@@ -42,6 +42,8 @@ export interface Loss {
   readonly stuck: number
   /** Machines of other groups that come after it, and wait for it. */
   readonly waiting: number
+  /** The store has no majority without it: no group goes on, and nothing that is typed is heard. */
+  readonly losesStore: boolean
   /** What to type, so that they go on. */
   readonly remedy: string
 }
@@ -111,20 +113,16 @@ const firstOf = (group: string, arrivals: readonly Arrival[]): MachineId | undef
     .filter((arrival) => arrival.group === group && arrival.rebootsMs !== undefined)
     .toSorted((one, other) => (one.rebootsMs ?? 0) - (other.rebootsMs ?? 0))[0]?.machine
 
-function lossOf(
-  { machines }: Topology,
-  rollout: Rollout | undefined,
-  group: string,
-  machine: MachineId,
-  max = 1,
-): Loss {
+function lossOf(topology: Topology, rollout: Rollout | undefined, group: string, machine: MachineId, max = 1): Loss {
   const arrivals = (rollout?.arrivals ?? []).filter((arrival) => arrival.machine !== machine)
   const others = arrivals.filter((arrival) => arrival.group === group)
   // where there is a second slot, one that has not come yet may only wait for its window
   const isStuck = (other: MachineId): boolean => max <= 1 || rollout?.stuck.includes(other) === true
   const stuck = others.filter((other) => other.afterMs === undefined && isStuck(other.machine)).length
-  const later = new Set(machines.flatMap(({ id, after = [] }) => (after.includes(machine) ? [id] : [])))
+  const later = new Set(topology.machines.flatMap(({ id, after = [] }) => (after.includes(machine) ? [id] : [])))
   const waiting = arrivals.filter((arrival) => later.has(arrival.machine) && arrival.afterMs === undefined).length
   const remedy = `locksmithctl unlock ${machine}${group === '' ? '' : ` --group ${group}`}`
-  return { group, machine, others: others.length, stuck, waiting, remedy }
+  const members = membersOf(topology)
+  const losesStore = members.filter((id) => id !== machine).length < majorityOf(members.length)
+  return { group, machine, others: others.length, stuck, waiting, losesStore, remedy }
 }
