@@ -59,6 +59,19 @@ export const missingOf = (shares: readonly HuntShare[]): readonly string[] =>
     ]
   })
 
+/** Where shards that lack each other were hunted with different options, and so are parts of different hunts: with which, in words. */
+export function mismatchesIn(shares: readonly HuntShare[]): readonly string[] {
+  const partial = shares.filter(({ of, done, cut = [] }) => done.length + cut.length < of)
+  return [...Map.groupBy(partial, ({ seed, of }) => `${seed} ${of}`).values()].flatMap((alike) => {
+    const typed = alike.map(({ options }) => options.split(/ (?=--)/))
+    const each = alike.map(({ done, cut = [], of }, index) => {
+      const own = typed[index]?.filter((option) => !typed.every((other) => other.includes(option))) ?? []
+      return `${named([...done, ...cut], of)} with ${own.length === 0 ? 'none of its own' : own.join(' ')}`
+    })
+    return alike.length > 1 ? [`seed ${alike[0]?.seed} was hunted with different options: ${each.join('; ')}`] : []
+  })
+}
+
 /** So many that are missing are named. */
 const MOST_NAMED = 8
 

@@ -5,8 +5,9 @@ import { join, relative, sep } from 'node:path'
 import type { Command } from 'commander'
 import { causeOf } from '../../invariants/fingerprint.ts'
 import { type Hunted, joinHunts, runOf } from '../../reporting/hunted.ts'
+import { printableLine } from '../../reporting/printable.ts'
 import type { RunResult } from '../../reporting/result.ts'
-import { HuntsOverlap } from '../../reporting/shares.ts'
+import { HuntsOverlap, mismatchesIn } from '../../reporting/shares.ts'
 import { EXIT, exitOf, type ExitCode, UsageError } from '../exit.ts'
 import { readResult } from '../files.ts'
 import { OF_A_RUN, runAt } from '../run-files.ts'
@@ -45,6 +46,7 @@ export async function mergeCommand(given: readonly string[], { out, json = false
     }
   }
   const joined = joinedFrom(hunts, lost)
+  for (const why of mismatchesIn(joined.hunt.shares ?? [])) warn(`${paint.yellow('mind')}     ${printableLine(why)}`)
   const [first] = joined.runs
   if (!first) {
     for (const why of lost) warn(`${paint.red('missing')}  ${why}`)
