@@ -25,12 +25,7 @@ export function checkUpdateConf(files: readonly ConfFile[], dropIns: readonly Co
   const inherited = units.flatMap(({ lines }) => lines)
   const read = readUpdateConf(files.toReversed(), inherited)
   const names = [...dropIns, ...files].map(({ name }) => name)
-  const remarks = [
-    ...fileRemarks(files),
-    ...problemRemarks(read),
-    ...dropInRemarks(units, read),
-    ...updateConfRemarks(read),
-  ]
+  const remarks = [...problemRemarks(read), ...dropInRemarks(units, read), ...updateConfRemarks(read)]
   return {
     kind: 'update.conf',
     files: names,
@@ -111,18 +106,6 @@ const problemRemarks = ({ problems }: ReadConf): readonly Remark[] =>
           line,
           says: `${says.replace(/^The (?:line|file) /, '').replace(/\.$/, '')} (${value.slice(0, 60)})`,
           nature: 'refused',
-        }
-      : [],
-  )
-
-const fileRemarks = (files: readonly ConfFile[]): readonly Remark[] =>
-  files.flatMap(({ name }) =>
-    /\/etc\/coreos\/|\/usr\/share\/coreos\//.test(name)
-      ? {
-          file: name,
-          line: 0,
-          says: 'is a file of CoreOS, which Flatcar does not read',
-          remedy: `move it to ${name.replace('/coreos/', '/flatcar/')}`,
         }
       : [],
   )
