@@ -2,14 +2,15 @@
 
 import type { ConfFile } from '../../updates/engine/update-conf-text.ts'
 import { closestName } from '../../runtime/meant.ts'
-import { isZone } from '../window.ts'
 import { type Checked, inOrder } from './checked.ts'
 import type { Remark } from './remark.ts'
 import { NO_START, readZincati, type ZincatiConf, zincatiOrder, type ZincatiSetting } from './zincati.ts'
+import { zoneFile } from './zone-file.ts'
 
 const STRATEGIES = ['immediate', 'periodic', 'fleet_lock', 'marker_file'] as const
 
-export function checkZincati(files: readonly ConfFile[]): Checked {
+/** @param ownZone the time zone of the machine, if it is known */
+export function checkZincati(files: readonly ConfFile[], ownZone?: string): Checked {
   const { read, masked } = zincatiOrder(files)
   const conf = readZincati(read)
   const last = new Map(conf.settings.map((setting) => [setting.name, setting]))
@@ -25,6 +26,7 @@ export function checkZincati(files: readonly ConfFile[]): Checked {
     ...strategyRemarks(last, conf),
     // what a strategy needs is looked at only where it is chosen
     ...(last.get('updates.strategy')?.text === 'periodic' ? conf.windows.flatMap(windowRemarks) : []),
+    ...zoneRemarks(last),
     ...valueRemarks(last),
   ]
   return {
@@ -39,14 +41,19 @@ export function checkZincati(files: readonly ConfFile[]): Checked {
         return winner && winner !== setting ? { ...row, overruledBy: `${where}line ${winner.line}` } : row
       })
       .toSorted((a, b) => names.indexOf(a.file) - names.indexOf(b.file) || a.line - b.line),
-    outcome: outcome(last, conf, remarks),
+    outcome: outcome(last, conf, remarks, ownZone),
     remarks: inOrder(names, remarks),
   }
 }
 
 type Settings = ReadonlyMap<string, ZincatiSetting>
 
-function outcome(settings: Settings, { windows }: ZincatiConf, remarks: readonly Remark[]): Checked['outcome'] {
+function outcome(
+  settings: Settings,
+  { windows }: ZincatiConf,
+  remarks: readonly Remark[],
+  ownZone = "the machine's own time zone",
+): Checked['outcome'] {
   if (remarks.some(({ nature }) => nature === 'refused')) {
     return [{ about: 'updates', says: `none: ${NO_START} with these files` }]
   }
@@ -57,7 +64,7 @@ function outcome(settings: Settings, { windows }: ZincatiConf, remarks: readonly
   const strategy = settings.get('updates.strategy')?.text ?? ''
   const reboots =
     strategy === 'periodic'
-      ? `by itself, ${windows.map(({ text }) => text).join('; ')} (${zone})`
+      ? `by itself, ${windows.map(({ text }) => text).join('; ')} (${zone === 'localtime' ? ownZone : zone})`
       : strategy === 'fleet_lock'
         ? `by itself, with a slot of group ${group} from ${settings.get('updates.fleet_lock.base_url')?.text}`
         : strategy === 'marker_file'
@@ -162,6 +169,19 @@ function windowRemarks({ file, value: { members, line: at } }: ZincatiSetting): 
   return found
 }
 
+function zoneRemarks(settings: Settings): readonly Remark[] {
+  const setting = settings.get('updates.periodic.time_zone')
+  if (!setting || settings.get('updates.strategy')?.text !== 'periodic') return []
+  const { file, line, name, text } = setting
+  const better = zoneFile(text)
+  if (text === 'localtime' || text === better) return []
+  const why = better
+    ? 'which is looked up as a file, where letter case counts'
+    : 'expected localtime, or a name such as Europe/Berlin'
+  const says = `has ${name} "${text}", ${why}: ${NO_START}`
+  return [{ file, line, says, ...(better && { remedy: `write time_zone = "${better}"` }), nature: 'refused' }]
+}
+
 function valueRemarks(settings: Settings): readonly Remark[] {
   const found: Remark[] = []
   const strategy = settings.get('updates.strategy')?.text
@@ -171,12 +191,6 @@ function valueRemarks(settings: Settings): readonly Remark[] {
     const { file, line, text } = setting
     found.push({ file, line, says: `has ${name} "${text}", expected ${expected}: ${NO_START}`, nature: 'refused' })
   }
-  check(
-    'updates.periodic.time_zone',
-    (zone) => zone === 'localtime' || isZone(zone),
-    'localtime, or a name such as Europe/Berlin',
-    'periodic',
-  )
   check('identity.rollout_wariness', (text) => Number(text) >= 0 && Number(text) <= 1, '0 to 1')
   check(
     'identity.node_uuid',

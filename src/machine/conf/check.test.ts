@@ -147,6 +147,18 @@ describe("zincati's files", () => {
     ['[identity]\nrollout_wariness = 2', /^2 .*expected 0 to 1/],
   ])('%j is told', (text, says) => expect(faults('zincati', text)).toEqual(one(says)))
 
+  const inZone = (zone: string) => faults('zincati', `${periodic}periodic.time_zone = "${zone}"\n${window()}`)
+
+  test.each([
+    ['europe/berlin', /^3 .*does not start → write time_zone = "Europe\/Berlin"$/],
+    ['utc', /^3 .* → write time_zone = "UTC"$/],
+    ['+01:00', /^3 .*a name such as Europe\/Berlin: zincati does not start → $/],
+  ])('there is no file of the zone %s', (zone, says) => expect(inZone(zone)).toEqual(one(says)))
+
+  test.each(['Asia/Kolkata', 'Asia/Calcutta', 'US/Eastern', 'Etc/GMT+1', 'localtime'])('%s is a zone', (zone) =>
+    expect(inZone(zone)).toEqual([]),
+  )
+
   test('are read by their names, and their windows add up', () => {
     const [checked] = checkConfig([
       { kind: 'zincati', name: '/etc/zincati/config.d/55-b.toml', text: periodic + window('["Sun"]') },
