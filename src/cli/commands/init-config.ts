@@ -18,6 +18,9 @@ import { readText } from '../read-text.ts'
 import { paint, warn } from '../terminal.ts'
 import { type Provisioned, provisionedBy, together } from '../provisioning/embedded.ts'
 
+const NO_ZONE =
+  "the window goes by the machine's own time zone, and no link at /etc/localtime names it: UTC is taken, unless you write timeZone"
+
 /**
  * @param paths the least important first
  * @param hasWindow one was typed, which replaces theirs
@@ -29,11 +32,15 @@ export function configuredBy(paths: readonly string[], hasWindow: boolean): Part
   refuse(remarks.filter(({ nature, says }) => nature === 'refused' && !(hasWindow && says.includes('REBOOT_WINDOW_'))))
   for (const remark of remarks) if (!remark.nature) warn(`${paint.yellow('mind')} ${printableLine(wordsOf(remark))}`)
   const { 'update.conf': confs, 'locksmithd.service': units, zincati } = Object.groupBy(files, ({ kind }) => kind)
-  return {
+  const cluster = {
     ...(timeZone !== undefined && !zincati && { timeZone }),
     ...((confs ?? units) && byUpdateConf(confs, units)),
-    ...(zincati && byZincati(zincati)),
+    ...(zincati && byZincati(zincati, timeZone)),
   }
+  if (cluster.window !== undefined && cluster.timeZone === undefined && !hasWindow) {
+    warn(`${paint.yellow('mind')} ${NO_ZONE}`)
+  }
+  return cluster
 }
 
 function read(path: string): Provisioned<KnownFile> {
@@ -59,14 +66,16 @@ function byUpdateConf(files: readonly KnownFile[] = [], dropIns: readonly KnownF
   }
 }
 
-function byZincati(files: readonly KnownFile[]): Partial<ClusterText> {
+/** @param ownZone that of the machine, which counts only where the files ask for localtime */
+function byZincati(files: readonly KnownFile[], ownZone: string | undefined): Partial<ClusterText> {
   const machine: MachineSpec = { id: 'm0', roles: ['worker'], group: 'app', strategy: 'reboot', channel: 'stable' }
   const { strategy, window, channel } = configuredByZincati(machine, files).spec
+  const timeZone = window && (window.zone ?? ownZone)
   return {
     strategy,
     ...(channel === undefined && { channel: false }),
     ...(window && { window: timesText(window) }),
-    ...(window?.zone !== undefined && { timeZone: window.zone }),
+    ...(timeZone !== undefined && { timeZone }),
   }
 }
 
