@@ -4,61 +4,22 @@
 import { basename } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { isScalar } from 'yaml'
-import { z } from 'zod'
-import { isZone } from '../../machine/window.ts'
+import type { GivenFile } from '../../machine/conf/kind.ts'
+import { zoneFile } from '../../machine/conf/zone-file.ts'
 import { printableLine } from '../../reporting/printable.ts'
 import type { ConfFile } from '../../updates/engine/update-conf-text.ts'
 import { UsageError } from '../exit.ts'
 import { paint, warn } from '../terminal.ts'
 import { documentOf } from '../yaml.ts'
-import { filesOfFields } from './fields.ts'
-import { maskBy, maskOf } from './masks.ts'
+import { CONFIG, type Config, type Resource } from './config.ts'
+import { filesOfFields, hasCloudConfigHeader, lineOf, type Parsed } from './fields.ts'
+import { filesOfSwitches } from './switches.ts'
+import { refuseTwice } from './twice.ts'
+import { lastWritten, misnamed, onSystem } from './unread.ts'
 
 const DROP_INS = '/etc/systemd/system/locksmithd.service.d/'
 const WANTED =
   /^\/etc\/(?:(?:flatcar|coreos)\/update\.conf|fleet\/fleet\.conf|zincati\/config\.d\/.*\.toml|systemd\/system\/locksmithd\.service\.d\/.*\.conf)$/
-
-/** What is not as expected is the business of Butane, which refuses it. */
-const TEXT = z.string().optional().catch(undefined)
-/** An entry that is none keeps its place, by which the lines of the others are found. */
-const listOf = <T extends z.ZodType>(item: T) => z.array(item.catch(() => item.parse({}))).catch([])
-
-const RESOURCE = z.object({
-  inline: TEXT,
-  source: TEXT,
-  compression: TEXT,
-  local: TEXT,
-  remote: z.unknown().optional(),
-})
-const DROP_IN = z.object({ name: TEXT, contents: TEXT, content: TEXT, contents_local: TEXT })
-const WRITTEN = listOf(z.object({ path: TEXT, content: z.instanceof(Uint8Array).or(TEXT), encoding: TEXT }))
-const UNITS = z
-  .object({
-    units: listOf(
-      z.object({
-        name: TEXT,
-        mask: z.boolean().or(z.stringbool()).catch(false), // their YAML takes yes and on for true
-        dropins: listOf(DROP_IN),
-        'drop-ins': listOf(DROP_IN),
-        drop_ins: listOf(DROP_IN),
-      }),
-    ),
-  })
-  .catch({ units: [] })
-
-const CONFIG = z.object({
-  storage: z
-    .object({
-      files: listOf(z.object({ path: TEXT, contents: RESOURCE.catch({}), append: listOf(RESOURCE) })),
-      links: listOf(z.object({ path: TEXT, target: TEXT })),
-    })
-    .catch({ files: [], links: [] }),
-  ignition: z.object({ config: z.record(z.string(), z.unknown()) }).catch({ config: {} }),
-  systemd: UNITS,
-  write_files: WRITTEN,
-  'write-files': WRITTEN,
-  coreos: UNITS,
-})
 
 /** Whether it is one of these. */
 export const holdsFiles = (text: string): boolean =>
@@ -69,7 +30,7 @@ export const holdsFiles = (text: string): boolean =>
       )
 
 /** What a machine gets. */
-export interface Provisioned<File = ConfFile> {
+export interface Provisioned<File = GivenFile> {
   readonly files: readonly File[]
   /** The time zone that it is given. */
   readonly zone?: string | undefined
@@ -88,7 +49,7 @@ export const together = <File>(each: readonly Provisioned<File>[]): Provisioned<
 export function provisionedBy(file: ConfFile): Provisioned {
   try {
     const inner = embeddedIn(file.text)
-    if (inner === undefined) return { files: [file] }
+    if (inner === undefined) return { files: [misnamed(file.name) ?? file] }
     if (inner.files.length === 0) throw new UsageError('holds no update.conf, fleet.conf or TOML of zincati')
     for (const how of inner.takesIn) {
       warn(
@@ -111,6 +72,7 @@ export function embeddedIn(text: string): (Provisioned & { readonly takesIn: rea
   const parsed = documentOf(text, true)
   const { document, lines, value } = parsed
   const config = CONFIG.parse(typeof value === 'object' && !Array.isArray(value) ? { ...value } : {})
+  refuseTwice(config, parsed)
   /** The text, moved down to the lines where it stands. */
   const placed = (inner: string, ...path: readonly (string | number)[]): string => {
     const node = document.getIn(path, true)
@@ -119,6 +81,8 @@ export function embeddedIn(text: string): (Provisioned & { readonly takesIn: rea
     return '\n'.repeat(node.type?.startsWith('BLOCK') === true ? line : line - 1) + inner
   }
   const stored = config.storage.files.flatMap(({ path = '', contents, append }, index) => {
+    const passedOver = misnamed(path)
+    if (passedOver) return [passedOver]
     const parts = WANTED.test(path) ? [contents, ...append].map((part) => textOf(path, part)) : []
     // what is appended goes on from the lines of the first part
     const first = parts.findIndex((part) => part !== undefined)
@@ -129,6 +93,8 @@ export function embeddedIn(text: string): (Provisioned & { readonly takesIn: rea
   })
   const written = (['write_files', 'write-files'] as const).flatMap((list) =>
     config[list].flatMap(({ path = '', content, encoding = '' }, index) => {
+      const passedOver = misnamed(path)
+      if (passedOver) return [passedOver]
       if (!WANTED.test(path) || content === undefined) return []
       const [isBase64, isCompressed] = [/b(?:ase)?64/.test(encoding), encoding.startsWith('gz')]
       const isText = typeof content === 'string'
@@ -148,38 +114,32 @@ export function embeddedIn(text: string): (Provisioned & { readonly takesIn: rea
       }),
     ),
   )
-  const masks = [
-    ...(['systemd', 'coreos'] as const).flatMap((section) =>
-      config[section].units.flatMap(({ name = '', mask }, index) =>
-        (mask ? maskOf(name) : []).map((file) => ({
-          ...file,
-          text: placed(file.text, section, 'units', index, 'mask'),
-        })),
-      ),
-    ),
-    ...config.storage.links.flatMap(({ path = '', target = '' }, index) =>
-      maskBy(path, target).map((file) => ({ ...file, text: placed(file.text, 'storage', 'links', index, 'target') })),
-    ),
-  ]
-  const files = [...asSystemdReads([...stored, ...written, ...dropIns, ...filesOfFields(text, parsed)]), ...masks]
-  return { files, zone: zoneOf(config), takesIn: othersTakenIn(config) }
+  const all = [...stored, ...written, ...dropIns, ...filesOfFields(text, parsed)]
+  const kept = hasCloudConfigHeader(text) ? lastWritten(all) : all
+  const files = [...asSystemdReads(kept), ...filesOfSwitches(config, parsed)].map((file) =>
+    onSystem(file, config.variant),
+  )
+  return { files, zone: zoneOf(config, parsed), takesIn: othersTakenIn(config) }
 }
 
 /** Older tools write these fields though they are empty. */
-const othersTakenIn = ({ ignition }: z.infer<typeof CONFIG>): readonly string[] =>
+const othersTakenIn = ({ ignition }: Config): readonly string[] =>
   Object.entries(ignition.config).flatMap(([how, others]) =>
     /"(?:inline|local|source)":"/.test(JSON.stringify(others)) ? how : [],
   )
 
-const zoneOf = ({ storage }: z.infer<typeof CONFIG>): string | undefined =>
-  storage.links
-    .flatMap(({ path, target = '' }) =>
-      path === '/etc/localtime' ? (/\/zoneinfo\/(.+)$/.exec(target)?.[1] ?? []) : [],
-    )
-    .findLast(isZone)
+/** @throws UsageError where the link leads nowhere, though it names a zone */
+function zoneOf({ storage: { links } }: Config, parsed: Parsed): string | undefined {
+  const index = links.findLastIndex(({ path }) => path === '/etc/localtime')
+  const [, written = ''] = /\/zoneinfo\/(.+)$/.exec(links[index]?.target ?? '') ?? []
+  const zone = zoneFile(written)
+  if (zone === undefined || zone === written) return zone
+  const line = lineOf(parsed, ['storage', 'links', index, 'target'])
+  throw new UsageError(`line ${line}: /etc/localtime leads nowhere, since no file is called ${written}: write ${zone}`)
+}
 
 /** Drop-ins count in the order of their names, wherever they are listed. */
-function asSystemdReads(files: readonly ConfFile[]): readonly ConfFile[] {
+function asSystemdReads(files: readonly GivenFile[]): readonly GivenFile[] {
   const { dropIns = [], others = [] } = Object.groupBy(files, ({ name }) =>
     name.includes('.service.d/') ? 'dropIns' : 'others',
   )
@@ -194,10 +154,7 @@ const DROP_IN_FIELDS = [
 ] as const
 
 /** Undefined: it has none. */
-function textOf(
-  path: string,
-  { inline, source, compression, local, remote }: z.infer<typeof RESOURCE>,
-): string | undefined {
+function textOf(path: string, { inline, source, compression, local, remote }: Resource): string | undefined {
   if (inline !== undefined || (source || local || remote) === undefined) return inline
   const [, base64, data] = /^data:[^,]*?(;base64)?,(.*)$/s.exec(source ?? '') ?? []
   if (data === undefined) return refuseElsewhere(path, local || source || 'another place')

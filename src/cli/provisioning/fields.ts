@@ -9,7 +9,7 @@ import type { ConfFile } from '../../updates/engine/update-conf-text.ts'
 import { UsageError } from '../exit.ts'
 import type { documentOf } from '../yaml.ts'
 
-type Parsed = ReturnType<typeof documentOf>
+export type Parsed = ReturnType<typeof documentOf>
 
 /** The variable of each field. */
 type Fields = Readonly<Record<string, string>>
@@ -48,19 +48,22 @@ interface Variable {
   readonly value: string
 }
 
+export const hasCloudConfigHeader = (text: string): boolean => /^\uFEFF?#cloud-config/m.test(text)
+
 /**
  * Each setting stands in the line of its field.
  * @throws UsageError at a field or a section that this kind of file does not have: the machine would go without it
  */
 export function filesOfFields(text: string, parsed: Parsed): readonly ConfFile[] {
-  const isCloudConfig = /^\uFEFF?#cloud-config/m.test(text)
+  const isCloudConfig = hasCloudConfigHeader(text)
   const isButane = parsed.document.has('variant') || parsed.document.hasIn(['ignition', 'version'])
   const refuseAny = (sections: object, why: string): void => {
     const section = Object.keys(sections).find((each) => entriesAt(parsed.value, each).length > 0)
     if (section !== undefined)
       throw new UsageError(`line ${lineOf(parsed, section.split('.'))}: ${section} has no effect ${why}`)
   }
-  if (!isCloudConfig) refuseAny(SECTIONS.cloudConfig, 'unless the first line is #cloud-config')
+  if (!isCloudConfig)
+    refuseAny({ ...SECTIONS.cloudConfig, 'coreos.units': {} }, 'unless the first line is #cloud-config')
   if (isButane) refuseAny(SECTIONS.containerLinux, `in Butane or Ignition: write ${UPDATE_CONF}`)
   const variables = variablesIn(parsed, isCloudConfig)
   const { inUnit = [], inFile = [] } = Object.groupBy(variables, ({ section }) =>
@@ -99,7 +102,7 @@ function variablesIn(parsed: Parsed, isCloudConfig: boolean): readonly Variable[
 }
 
 /** Where it stands, or else the alias that brings it. */
-function lineOf(parsed: Parsed, path: readonly string[]): number {
+export function lineOf(parsed: Parsed, path: readonly (string | number)[]): number {
   const node = parsed.document.getIn(path, true)
   if (isNode(node) && node.range) return parsed.lines.linePos(node.range[0]).line
   return path.length > 1 ? lineOf(parsed, path.slice(0, -1)) : 1

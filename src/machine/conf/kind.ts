@@ -2,14 +2,24 @@
 
 import { isFleetOption } from '../../fleet/fleet-conf.ts'
 import type { ConfFile } from '../../updates/engine/update-conf-text.ts'
+import type { Remark } from './remark.ts'
 import { keyMeant, KEYS } from './update-conf-remarks.ts'
 
 /** By the names under which people know them. */
 export const CONF_KINDS = ['update.conf', 'locksmithd.service', 'fleet.conf', 'zincati'] as const
 export type ConfKind = (typeof CONF_KINDS)[number]
 
+/** A file, and what is known of it from the config that puts it on a machine. */
+export interface GivenFile extends ConfFile {
+  readonly kind?: ConfKind
+  readonly remarks?: readonly Remark[]
+  /** It stands for what is done to a daemon, which no file overrules by its name. */
+  readonly isLast?: boolean
+}
+
 /** Undefined: it could be anything. */
-export function confKind({ name, text }: ConfFile): ConfKind | undefined {
+export function confKind({ name, text, kind }: GivenFile): ConfKind | undefined {
+  if (kind !== undefined) return kind
   const path = name.replaceAll('\\', '/').toLowerCase()
   if (/(?:^|[/._-])update\.conf(?:\.|$)/.test(path)) return 'update.conf'
   if (path.endsWith('.toml') || path.includes('zincati')) return 'zincati'

@@ -5,6 +5,7 @@
 
 import type { ConfFile } from '../../updates/engine/update-conf-text.ts'
 import { closestName } from '../../runtime/meant.ts'
+import type { GivenFile } from './kind.ts'
 import type { Remark } from './remark.ts'
 import { parseToml, TomlInvalid, type TomlKind, type TomlValue } from './toml.ts'
 
@@ -45,10 +46,12 @@ export interface ZincatiConf {
 const base = (name: string): string => name.slice(name.lastIndexOf('/') + 1)
 
 /** By their names, wherever they are; of the same name only that in /etc, then /run, counts. */
-export function zincatiOrder(files: readonly ConfFile[]): { read: readonly ConfFile[]; masked: readonly ConfFile[] } {
+export function zincatiOrder(files: readonly GivenFile[]): { read: readonly ConfFile[]; masked: readonly ConfFile[] } {
   const rank = ({ name }: ConfFile): number => (name.startsWith('/usr/') ? 0 : name.startsWith('/run/') ? 1 : 2)
-  const sorted = files.toSorted((a, b) =>
-    base(a.name) === base(b.name) ? rank(a) - rank(b) : base(a.name) < base(b.name) ? -1 : 1,
+  const sorted = files.toSorted(
+    (a, b) =>
+      Number(a.isLast ?? false) - Number(b.isLast ?? false) ||
+      (base(a.name) === base(b.name) ? rank(a) - rank(b) : base(a.name) < base(b.name) ? -1 : 1),
   )
   const isMasked = (file: ConfFile, index: number): boolean => {
     const next = sorted[index + 1]

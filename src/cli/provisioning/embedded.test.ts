@@ -1,0 +1,170 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { stripVTControlCharacters } from 'node:util'
+import { afterAll, afterEach, describe, expect, jest, test } from '@jest/globals'
+import { checkConfigCommand } from '../commands/check-config.ts'
+import { configuredBy } from '../commands/init-config.ts'
+
+const folder = mkdtempSync(join(tmpdir(), 'seatrial-provisioning-'))
+afterAll(() => rmSync(folder, { recursive: true }))
+afterEach(() => void jest.restoreAllMocks())
+
+function saved(text: string, name = 'node.yaml'): string {
+  const path = join(folder, name)
+  mkdirSync(dirname(path), { recursive: true })
+  writeFileSync(path, text)
+  return path
+}
+
+function heardOn(stream: NodeJS.WriteStream): () => string {
+  const write = jest.spyOn(stream, 'write').mockClear().mockReturnValue(true)
+  return () => stripVTControlCharacters(write.mock.calls.map(([text]) => String(text)).join(''))
+}
+
+async function checked(text: string, name?: string) {
+  const heard = heardOn(process.stdout)
+  const exit = await checkConfigCommand([saved(text, name)], { format: 'terminal' })
+  return { exit, says: heard() }
+}
+
+function initial(text: string) {
+  const heard = heardOn(process.stderr)
+  return { ...configuredBy([saved(text)], false), warns: heard() }
+}
+
+const saying = (exit: number, says: RegExp) => ({ exit, says: expect.stringMatching(says) })
+const file = (path: string, inline: string) => ({ path, contents: { inline } })
+const butane = (variant: string, storage: object, units: readonly object[] = []): string =>
+  `variant: ${variant}\nstorage: ${JSON.stringify(storage)}\nsystemd: ${JSON.stringify({ units })}\n`
+const cloud = (units: readonly object[], update: object = {}): string =>
+  `#cloud-config\ncoreos:\n  update: ${JSON.stringify(update)}\n  units: ${JSON.stringify(units)}\n`
+
+const [CONF, OLD_CONF, CONFIG_D] = ['/etc/flatcar/update.conf', '/etc/coreos/update.conf', '/etc/zincati/config.d']
+const [LOCKSMITHD, ENGINE, ZINCATI] = ['locksmithd.service', 'update-engine.service', 'zincati.service']
+const OFF = '[updates]\nenabled = false\n'
+
+describe('the time zone of a window', () => {
+  const periodic = (zone: string) =>
+    file(
+      `${CONFIG_D}/55.toml`,
+      `updates.strategy = "periodic"\nupdates.periodic.time_zone = "${zone}"
+updates.periodic.window = [{ days = ["Sat"], start_time = "23:30", length_minutes = 60 }]`,
+    )
+  const linked = (zone: string, link: string): string =>
+    butane('fcos', {
+      files: [periodic(zone)],
+      links: [{ path: '/etc/localtime', target: `../usr/share/zoneinfo/${link}` }],
+    })
+
+  test("zincati's localtime is where the link leads, and no other zone is", async () => {
+    expect(initial(linked('localtime', 'Europe/Berlin'))).toMatchObject({ timeZone: 'Europe/Berlin', warns: '' })
+    expect(await checked(linked('localtime', 'Europe/Berlin'))).toEqual(saying(0, /60 min \(Europe\/Berlin\)/))
+    expect(initial(linked('UTC', 'Europe/Berlin')).timeZone).toBe('UTC')
+  })
+
+  test.each([
+    butane('fcos', { files: [periodic('localtime')] }),
+    butane('flatcar', { files: [file(CONF, 'REBOOT_WINDOW_START=04:00\nREBOOT_WINDOW_LENGTH=1h')] }),
+  ])('without a link init says what it takes: %j', (text) =>
+    expect(initial(text).warns).toMatch(/^mind .*\/etc\/localtime.*UTC/),
+  )
+
+  test('a link in other letters leads nowhere', () =>
+    expect(() => initial(linked('localtime', 'europe/berlin'))).toThrow(/line 2: .*write Europe\/Berlin$/))
+})
+
+describe('a daemon that is switched off', () => {
+  const stops = [ENGINE, LOCKSMITHD].map((name) => ({ name, command: 'stop' }))
+
+  test('cloud-config stops it at each boot', async () => {
+    expect(initial(cloud(stops))).toMatchObject({ channel: false, strategy: 'off' })
+    expect(await checked(cloud(stops))).toEqual(saying(0, /updates +none.*only when somebody.*○.*at each boot/s))
+  })
+
+  test.each([
+    [{ 'reboot-strategy': 'etcd-lock' }, { channel: false, strategy: 'etcd-lock' }, /✘ locksmithd.*line 4 .*again/],
+    [{ group: 'beta' }, { channel: 'beta', strategy: 'off' }, /✘ update-engine.*line 4 .*again/],
+    [{ reboot_strategy: 'off' }, { channel: false, strategy: 'off' }, /✔/],
+  ])('and then does what %j asks for', async (update, machine, says) => {
+    expect(initial(cloud(stops, update))).toMatchObject(machine)
+    expect((await checked(cloud(stops, update))).says).toMatch(says)
+  })
+
+  test('of its commands the last counts', () =>
+    expect(initial(cloud([...stops, { name: ENGINE, command: 'start' }])).channel).toBe('stable'))
+
+  test('its mask does not stop what runs', async () => {
+    expect(await checked(cloud([{ name: ENGINE, mask: true }]))).toEqual(saying(0, /○.*first boot/))
+    expect((await checked(cloud([{ name: ENGINE, mask: true, command: 'stop' }]))).says).not.toContain('○')
+  })
+
+  test('what is no cloud-config stops nothing', () =>
+    expect(() => initial(cloud(stops).replace('#', '# '))).toThrow('coreos.units has no effect unless'))
+
+  test.each([{ enabled: false }, { mask: true }])('zincati with %j does not run, whatever its files say', (how) => {
+    const files = [file(`${CONFIG_D}/zz.toml`, '[updates]\nenabled = true')]
+    expect(initial(butane('fcos', { files }, [{ name: ZINCATI, ...how }]))).toMatchObject({ channel: false })
+  })
+
+  test.each([
+    butane('flatcar', {}, [{ name: LOCKSMITHD, enabled: false }]),
+    butane('flatcar', {}, [{ name: ENGINE, enabled: false }]),
+    butane('fcos', {}, [{ name: ZINCATI, enable: false }]),
+    cloud([{ name: LOCKSMITHD, enable: false }]),
+  ])('it runs in spite of %j', async (text) =>
+    expect(await checked(text)).toEqual(saying(1, /reboots +by itself.*✘ line \d .*all the same.*mask: true/s)),
+  )
+
+  test('beside a mask that is no mistake', async () =>
+    expect((await checked(butane('flatcar', {}, [{ name: LOCKSMITHD, enabled: false, mask: true }]))).exit).toBe(0))
+})
+
+test("CoreOS's path leads to Flatcar's update.conf", async () => {
+  const text = butane('flatcar', { files: [file(OLD_CONF, 'REBOOT_STRATEGY=off')] })
+  expect(await checked(text)).toEqual(saying(0, /only when somebody/))
+  expect(initial(text)).toMatchObject({ strategy: 'off', warns: '' })
+})
+
+describe('a file that nothing reads', () => {
+  const written = (path: string): string => `  - { path: ${path}, content: REBOOT_STRATEGY=off }\n`
+
+  test.each([
+    [butane('fcos', { files: [file(CONF, 'REBOOT_STRATEGY=off')] }), /is staged.*no effect on Fedora CoreOS/s],
+    [butane('fcos', {}, [{ name: LOCKSMITHD, mask: true }]), /is staged.*no effect on Fedora CoreOS/s],
+    [butane('flatcar', { files: [file(`${CONFIG_D}/90.toml`, OFF)] }), /without a lock.*no effect on Flatcar/s],
+    [butane('fcos', { files: [file(`${CONFIG_D}/90.conf`, OFF)] }), /is staged.*config\.d\/90\.toml\n/s],
+    [butane('fcos', { files: [file(`${CONFIG_D}/.90.toml`, OFF)] }), /is staged.*config\.d\/90\.toml\n/s],
+    [butane('fcos', { files: [file(`${CONFIG_D}/ours/90.toml`, OFF)] }), /is staged.*config\.d\/90\.toml\n/s],
+    [butane('fcos', { files: [file('/etc/zincati/90.toml', OFF)] }), /is staged.*config\.d\/90\.toml\n/s],
+    [`#cloud-config\nwrite_files:\n${written(`/etc/systemd/system/${LOCKSMITHD}.d/10`)}`, /\.d\/10\.conf\n/],
+    [`${cloud([], { group: 'beta' })}write_files:\n${written(OLD_CONF)}`, /without a lock.*line 6 is lost/s],
+    [`#cloud-config\nwrite_files:\n${written(CONF)}  - { path: ${CONF}, content: GROUP=beta }`, /line 3 is lost/],
+  ])('is told, and does not count: %j', async (text, says) => {
+    expect(await checked(text)).toEqual(saying(1, says))
+    expect(initial(text)).toMatchObject({ strategy: 'reboot', warns: expect.stringMatching(/^mind /) })
+  })
+
+  test('also where it is given by itself', async () =>
+    expect(await checked(OFF, 'etc/zincati/config.d/90.conf')).toEqual(saying(1, /is staged.*90\.toml\n/s)))
+})
+
+describe('what stands twice', () => {
+  const conf = file(CONF, 'GROUP=beta')
+
+  test.each([
+    butane('flatcar', { files: [conf, conf] }),
+    butane('flatcar', { files: [conf, file(OLD_CONF, '')] }),
+    butane('flatcar', { files: [conf, file('/a', '')], links: [{ path: '/a', target: '/b' }] }),
+    butane('flatcar', { files: [conf], directories: [{ path: CONF }] }),
+    butane('flatcar', { files: [conf] }, [{ name: 'a.service' }, { name: 'a.service' }]),
+    butane('flatcar', { files: [conf] }, [{ name: 'a.service', dropins: [{ name: '1.conf' }, { name: '1.conf' }] }]),
+    JSON.stringify({ ignition: { version: '3.3.0' }, storage: { files: [conf, conf] } }),
+  ])('is refused, as by Ignition: %j', async (text) => await expect(checked(text)).rejects.toThrow(/line \d: .* twice/))
+
+  test('was a way to append before version 3', async () => {
+    const files = [conf, { ...file(CONF, 'REBOOT_STRATEGY=off'), append: true }]
+    const text = JSON.stringify({ ignition: { version: '2.3.0' }, storage: { files } })
+    expect(await checked(text)).toEqual(saying(0, /from beta.*only when somebody/s))
+  })
+})
