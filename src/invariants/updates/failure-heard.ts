@@ -1,9 +1,10 @@
 import type { EventOf, MachineId } from '../../history/event.ts'
 import { APP_STATUS, GOES_ON } from '../../updates/omaha/codes.ts'
-import { each, type Invariant } from '../invariant.ts'
+import { both, each, type Invariant } from '../invariant.ts'
 import { eventsAmong, hasSlots } from '../history/kinds.ts'
 import { clock } from '../history/clock.ts'
 import type { View } from '../history/view.ts'
+import { declinesTold } from './declines-told.ts'
 import { reportCameLate } from './late-reports.ts'
 
 type Failed = EventOf<'update.failed'> | EventOf<'update.refused'>
@@ -22,18 +23,20 @@ export const failureHeard: Invariant = {
   promise: 'A machine whose update failed is not taken to be still at it, even if its report was lost on the way.',
   nature: 'safety',
   cases: 'failed update',
-  judge: (view) =>
-    each(answersAfter(view), ({ failed, checked }) => {
-      if (checked.result !== 'denied' || checked.why !== APP_STATUS.updateInProgress) return undefined
-      if (reportCameLate(view, failed.at, checked)) return undefined
-      const { machine, version, at } = failed
-      return {
-        says: `${machine} was told at ${clock(checked.at)} that its update is in progress, though that to ${version} had failed at ${clock(at)}.`,
-        at: checked.at,
-        events: [failed.id, checked.id],
-      }
-    }),
+  judge: (view) => both(failuresHeard(view), () => declinesTold(view)),
 }
+
+const failuresHeard = (view: View) =>
+  each(answersAfter(view), ({ failed, checked }) => {
+    if (checked.result !== 'denied' || checked.why !== APP_STATUS.updateInProgress) return undefined
+    if (reportCameLate(view, failed.at, checked)) return undefined
+    const { machine, version, at } = failed
+    return {
+      says: `${machine} was told at ${clock(checked.at)} that its update is in progress, though that to ${version} had failed at ${clock(at)}.`,
+      at: checked.at,
+      events: [failed.id, checked.id],
+    }
+  })
 
 const TELLING = ['update.failed', 'update.refused', 'update.installed', 'update.checked', 'machine.configured'] as const
 

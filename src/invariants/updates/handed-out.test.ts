@@ -185,6 +185,28 @@ describe('failure-heard', () => {
     const again = failed().checked('m0', 'update', '2.0.0').denied('m0', IN_PROGRESS)
     expect(about(again.judged(), 'failure-heard')).toEqual({ kind: 'holds', judged: 1 })
   })
+
+  const declined = () =>
+    offered()
+      .fallBack('m0', '2.0.0', '1.0.0')
+      .wait(60_000)
+      .grant('m0', '2.0.0')
+      .checked('m0', 'update', '2.0.0')
+      .wait(1_000)
+
+  test('is violated by a machine that declines what it fell back from, and leaves the grant open', () =>
+    expect(says(declined().checked('m0', 'update', '2.0.0').judged(), 'failure-heard')).toMatch(
+      /^m0 did not take 2\.0\.0 at .*, since it had fallen back from it, and its grant was still open at /,
+    ))
+
+  test('holds where it is offered that no more, or under a new grant', () => {
+    for (const story of [
+      declined().checked('m0', 'no-update'),
+      declined().grant('m0', '2.0.0').checked('m0', 'update', '2.0.0'),
+    ]) {
+      expect(about(story.judged(), 'failure-heard').kind).toBe('holds')
+    }
+  })
 })
 
 describe('rollout-readable', () => {
