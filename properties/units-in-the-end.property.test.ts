@@ -129,6 +129,11 @@ test.each<[string, readonly object[], RegExp]>([
     /^a.service has not run: no machine can take it/,
   ],
   [
+    'a server that has ended well after minutes',
+    [start('web.service', `${APP} --exit 0 --after-ms 200000`)],
+    /^web.service had run, and is down in the end: it ended by itself on app-1: exited with 0$/,
+  ],
+  [
     'a socket that comes after its service',
     [start('web.service', APP), SOCKET],
     /^web.socket .* web.service runs already/,
@@ -172,7 +177,33 @@ test.each<[string, readonly string[]]>([
   expect(said([start('web.service', ...DETACHED, ...lines)])).toMatch(/without its container: web exited with [13],/)
 })
 
+const ONLY_ONCE = (flags: string): string =>
+  `ExecStart=/bin/sh -c 'docker ps -a | grep -q web || docker run -d ${flags} --name web web'`
+
+test.each([
+  ['a script', ONLY_ONCE('')],
+  ['a failure that is ignored', 'ExecStart=-/usr/bin/docker run -d --name web web'],
+])('nor where %s leaves that down after a power cut', (_, line) =>
+  expect(said([start('web.service', ...DETACHED, line), CUT])).toMatch(
+    /web went down with the machine, and was not started/,
+  ),
+)
+
 test.each<[string, readonly object[]]>([
+  ['one that its engine brings back', [start('web.service', ...DETACHED, ONLY_ONCE('--restart=always')), CUT]],
+  [
+    'one for volumes that is made once',
+    [start('data.service', ...DETACHED, 'ExecStart=-/usr/bin/docker run -d --name data web true'), CUT],
+  ],
+  [
+    'a job that first ends well when its timer says, after a fault',
+    [
+      start('job.service', 'Type=oneshot', `ExecStart=/bin/sh -c '! ${ONCE}'`),
+      { ...TIMER, file: TIMER.file.replace('OnActiveSec=1', 'OnActiveSec=300') },
+      { when: { at: 200_000 }, do: 'cut', machine: 'app-1', direction: 'both', forMs: 100 },
+      { ...WAIT, when: { at: 400_000 } },
+    ],
+  ],
   [
     'a detached container that runs',
     [start('web.service', ...DETACHED, detach('--rm --name web', '/usr/bin/app')), CUT],
@@ -216,7 +247,7 @@ test.each<[string, readonly object[]]>([
       { ...WAIT, when: { at: 200_000 } },
     ],
   ],
-  ['one that has done its work after minutes', [start('web.service', `${APP} --exit 0 --after-ms 200000`)]],
+  ['one that has done its work after minutes', [start('web.service', 'ExecStart=/usr/bin/sleep 200')]],
   [
     'a sidekick whose unit an operator has stopped',
     [start('web.service', APP), SIDEKICK, order('stop-unit', 'web.service', 20_000)],

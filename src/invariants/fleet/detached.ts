@@ -1,9 +1,10 @@
 // A unit that has detached its container is active for systemd, whatever becomes of that.
 
+import type { Unit } from '../../fleet/unit.ts'
 import type { EventOf } from '../../history/event.ts'
 import type { View } from '../history/view.ts'
 import { activeTimesOf } from './active-times.ts'
-import { failedOn, offOf, placeByFleetId, placeOf, timelinesOf } from './by-subject.ts'
+import { failedOn, offOf, placeByFleetId, placeOf, statesOn, timelinesOf } from './by-subject.ts'
 import { START_MS } from './has-run.ts'
 
 const startsOn = timelinesOf('unit.detached', placeByFleetId)
@@ -32,6 +33,26 @@ export function lostContainer(view: View, active: EventOf<'unit.state'>): string
     `is active on ${active.machine} without its container: ${lost.container} exited with ${lost.code}, which systemd does not see of a detached one`
   )
 }
+
+/**
+ * All that the unit ever had running was a container, which went down with its machine, and its last start has brought none up: the name was
+ * taken, and a script or a `-` let that pass. Nobody tells of one that its engine brings back, so `--restart` is taken at its word.
+ * @returns half a sentence; undefined: it is not so
+ */
+export function containerLeftDown(view: View, unit: Unit, active: EventOf<'unit.state'>): string | undefined {
+  const { machine, sub, hash } = active
+  const place = placeOf(active)
+  const [last, off] = [startsOn(view, place).lastUntil(Infinity), offOf(view, machine).lastUntil(Infinity)]
+  if (sub !== 'exited' || last === undefined || off === undefined || last.at > off.at) return undefined
+  const hasEnded = [...endsOn(view, place).between(last.at, Infinity)].some(
+    ({ container }) => container === last.container,
+  )
+  const isOfThisFile = statesOn(view, place).lastUntil(last.at)?.hash === hash
+  if (hasEnded || !isOfThisFile || unit.options.some(({ value }) => RESTARTS.test(value))) return undefined
+  return `is active on ${machine} without its container: ${last.container} went down with the machine, and was not started again`
+}
+
+const RESTARTS = /--restart[= ]+["']?(?!no\b)/
 
 /** When the unit had last ended or failed there, or its machine had. */
 function lastStartAfter(view: View, active: EventOf<'unit.state'>): number {

@@ -64,7 +64,9 @@ const isOneshot = ({ options }: Unit): boolean =>
   options.some(({ name, value }) => name === 'Type' && value === 'oneshot')
 
 /** It is meant to end: a oneshot, or what a timer or a path starts. */
-export const isJob = (view: View, unit: Unit): boolean => isOneshot(unit) || triggered(view).has(unit.name)
+export const isJob = (view: View, unit: Unit): boolean => isOneshot(unit) || isTriggered(view, unit)
+
+export const isTriggered = (view: View, { name }: Unit): boolean => triggered(view).has(name)
 
 const triggered = memoised(
   (view) =>

@@ -9,7 +9,7 @@ import type { View } from '../history/view.ts'
 import { tiesOf } from '../../fleet/manager/read/ties.ts'
 import { activeTimesOf } from './active-times.ts'
 import { byFleetId, failedOn, lastStatesOf, offOf, placeOf, statesOn, timelinesOf } from './by-subject.ts'
-import { lostContainer } from './detached.ts'
+import { containerLeftDown, lostContainer } from './detached.ts'
 import { failedLast, isFailure, isJob, ranFrom, START_MS, type Stay, wentWithAnother } from './has-run.ts'
 import { changesOf, registryOf } from './registry-history.ts'
 import { answeringOf } from './serving.ts'
@@ -27,7 +27,8 @@ export function leftDown(view: View, name: string): string | undefined {
     const off = offOf(view, machine).lastUntil(Infinity)?.at ?? -1
     if (load === 'not-found' || at <= off || (job.target !== machine && !job.unit.requirements.global)) continue
     if (last.sub === 'running' && isSilentAtEnd(view, last)) return `does not answer in the end on ${machine}`
-    const lost = last.active === 'active' ? lostContainer(view, last) : undefined
+    const lost =
+      last.active === 'active' ? (lostContainer(view, last) ?? containerLeftDown(view, job.unit, last)) : undefined
     if (lost !== undefined) return lost
     if (last.active === 'active' && !hasFailed(view, last, off)) continue
     const stay = { machine, since: Math.max(askedSince(view, job), off) }
@@ -49,7 +50,9 @@ function isDown(view: View, { jobs }: Snapshot, unit: Unit, last: State, stay: S
   if (time === undefined) return failed
   const isLeftAlone = tiesOf(unit).follows.some((other) => jobs.get(other)?.targetState !== 'launched')
   if (isLeftAlone && wentWithAnother(view, unit, time)) return false // an operator has stopped what it goes with
-  const hasDoneItsWork = last.active === 'inactive' && last.at - time.from.at >= START_MS
+  // who has answered requests is a server, whose work is never done
+  const hasDoneItsWork =
+    last.active === 'inactive' && last.at - time.from.at >= START_MS && !answeringOf(view).has(unit.name)
   return !hasDoneItsWork || wentWithAnother(view, unit, time)
 }
 

@@ -2,7 +2,7 @@ import { hasFleet } from '../../machine/topology.ts'
 import { nameInfo } from '../../fleet/unit-file/names.ts'
 import type { Unit } from '../../fleet/unit.ts'
 import { activeTimesOf } from './active-times.ts'
-import { ranFrom, START_MS } from './has-run.ts'
+import { isTriggered, ranFrom, START_MS } from './has-run.ts'
 import { held, type Invariant, undecided } from '../invariant.ts'
 import { eventsAmong, eventsOf } from '../history/kinds.ts'
 import { leftDown } from './left-down.ts'
@@ -86,6 +86,7 @@ function whatIsMissing(view: View, { name, unit, since }: Started): readonly str
   if (from === undefined) return hadItsTime(view, name) ? [`${name} ${whyNotSteady(view, unit)}`] : []
   const down = leftDown(view, name)
   if (down) return [`${name} had run, and ${down}`]
+  if (isTriggered(view, unit)) return [] // it runs when its time has come
   const disturbed = firstDisturbance(view)
   if (disturbed - since < START_MS || from <= disturbed || !couldRun(view, name, disturbed)) return []
   return [
