@@ -177,6 +177,13 @@ test.each<[string, readonly string[]]>([
   expect(said([start('web.service', ...DETACHED, ...lines)])).toMatch(/without its container: web exited with [13],/)
 })
 
+const STOPS = 'ExecStop=/usr/bin/docker stop web'
+
+test('nor a oneshot that detaches its container, is over with that, and so stops it', () =>
+  expect(said([start('web.service', 'Type=oneshot', detach('--name web', ''), STOPS)])).toMatch(
+    /has stopped its container web on app-1: without RemainAfterExit=yes/,
+  ))
+
 const ONLY_ONCE = (flags: string): string =>
   `ExecStart=/bin/sh -c 'docker ps -a | grep -q web || docker run -d ${flags} --name web web'`
 
@@ -190,6 +197,10 @@ test.each([
 )
 
 test.each<[string, readonly object[]]>([
+  [
+    'a job that needs a container for its work, and stops that',
+    [start('job.service', 'Type=oneshot', detach('--name web', ''), 'ExecStart=/usr/bin/docker run --rm job', STOPS)],
+  ],
   ['one that its engine brings back', [start('web.service', ...DETACHED, ONLY_ONCE('--restart=always')), CUT]],
   [
     'one for volumes that is made once',

@@ -1,5 +1,6 @@
 // A unit that has detached its container is active for systemd, whatever becomes of that.
 
+import { Settings } from '../../fleet/manager/read/settings.ts'
 import type { Unit } from '../../fleet/unit.ts'
 import type { EventOf } from '../../history/event.ts'
 import type { View } from '../history/view.ts'
@@ -8,6 +9,7 @@ import { failedOn, offOf, placeByFleetId, placeOf, statesOn, timelinesOf } from 
 import { START_MS } from './has-run.ts'
 
 const startsOn = timelinesOf('unit.detached', placeByFleetId)
+const upsOn = timelinesOf('unit.up', placeByFleetId)
 const endsOn = timelinesOf('unit.detached-ended', placeByFleetId)
 
 /**
@@ -53,6 +55,27 @@ export function containerLeftDown(view: View, unit: Unit, active: EventOf<'unit.
 }
 
 const RESTARTS = /--restart[= ]+["']?(?!no\b)/
+
+/**
+ * A oneshot that is over once it has detached its container, and whose own `ExecStop=` then ends that.
+ * @param rests the unit's last state on a machine
+ * @returns half a sentence; undefined: it is not so
+ */
+export function containerStoppedAtOnce(
+  view: View,
+  { options }: Unit,
+  rests: EventOf<'unit.state'>,
+): string | undefined {
+  const place = placeOf(rests)
+  const [last, up] = [startsOn(view, place).lastUntil(Infinity), upsOn(view, place).lastUntil(Infinity)]
+  if (last === undefined || up === undefined || last.at < up.at || up.hash !== rests.hash) return undefined
+  const settings = new Settings(options)
+  // behind a shell it may have done its work with the container
+  const isOnlyStart = /^\S*docker (?:run|start) /.test(settings.list('Service', 'ExecStart').at(-1) ?? '')
+  const stops = settings.list('Service', 'ExecStop').some((command) => /docker (?:stop|kill|rm) /.test(command))
+  if (!isOnlyStart || !stops || settings.flag('Service', 'RemainAfterExit') === true) return undefined
+  return `has stopped its container ${last.container} on ${rests.machine}: without RemainAfterExit=yes, ExecStop= is run as soon as that is detached`
+}
 
 /** When the unit had last ended or failed there, or its machine had. */
 function lastStartAfter(view: View, active: EventOf<'unit.state'>): number {

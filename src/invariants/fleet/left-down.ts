@@ -9,7 +9,7 @@ import type { View } from '../history/view.ts'
 import { tiesOf } from '../../fleet/manager/read/ties.ts'
 import { activeTimesOf } from './active-times.ts'
 import { byFleetId, failedOn, lastStatesOf, offOf, placeOf, statesOn, timelinesOf } from './by-subject.ts'
-import { containerLeftDown, lostContainer } from './detached.ts'
+import { containerLeftDown, containerStoppedAtOnce, lostContainer } from './detached.ts'
 import { failedLast, isFailure, isJob, ranFrom, START_MS, type Stay, wentWithAnother } from './has-run.ts'
 import { changesOf, registryOf } from './registry-history.ts'
 import { answeringOf } from './serving.ts'
@@ -27,8 +27,7 @@ export function leftDown(view: View, name: string): string | undefined {
     const off = offOf(view, machine).lastUntil(Infinity)?.at ?? -1
     if (load === 'not-found' || at <= off || (job.target !== machine && !job.unit.requirements.global)) continue
     if (last.sub === 'running' && isSilentAtEnd(view, last)) return `does not answer in the end on ${machine}`
-    const lost =
-      last.active === 'active' ? (lostContainer(view, last) ?? containerLeftDown(view, job.unit, last)) : undefined
+    const lost = withoutContainer(view, job.unit, last)
     if (lost !== undefined) return lost
     if (last.active === 'active' && !hasFailed(view, last, off)) continue
     const stay = { machine, since: Math.max(askedSince(view, job), off) }
@@ -37,6 +36,11 @@ export function leftDown(view: View, name: string): string | undefined {
     return `${how}: it ${whyNotRun(view, name, stay)}`
   }
   return undefined
+}
+
+function withoutContainer(view: View, unit: Unit, last: State): string | undefined {
+  if (last.active === 'inactive') return containerStoppedAtOnce(view, unit, last)
+  return last.active === 'active' ? (lostContainer(view, last) ?? containerLeftDown(view, unit, last)) : undefined
 }
 
 function isDown(view: View, { jobs }: Snapshot, unit: Unit, last: State, stay: Stay): boolean {
