@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterAll, expect, test } from '@jest/globals'
 import { QUICK, QUICK_FLEET } from '../machine/tuning.ts'
 import { cluster } from '../schedule/arbitrary.ts'
-import { clusterOf, neverOpen, remarksOn, takenFrom } from './topologies.ts'
+import { clusterOf, neverOpen, remarksOn, takenApart, takenFrom } from './topologies.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'seatrial-topologies-'))
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -12,6 +12,17 @@ afterAll(() => rmSync(folder, { recursive: true }))
 const machines = cluster({ both: 3 }).machines.map((machine) => ({ ...machine, fleet: { metadata: {} } }))
 const tuning = { ...QUICK, bootMs: 1_234_000, fleet: QUICK_FLEET }
 const own = { topology: { machines }, tuning, startsAt: '2026-03-10T20:00:00Z', apps: { 'web.service': {} } }
+
+test('a policy of the update server in a file is seen, so that one can be told that it is left out', async () => {
+  const step = { when: { at: 0 }, do: 'set-policy', track: 'stable', policy: { maxUpdatesPerPeriod: 1 } }
+  const written = (steps: readonly object[]): string => {
+    const file = join(folder, `policy-${steps.length}.json`)
+    writeFileSync(file, JSON.stringify({ seatrial: 'cluster', version: 1, groups: { etcd: 3 }, steps }))
+    return file
+  }
+  expect(await takenApart(written([step]))).toMatchObject({ setsPolicy: true })
+  expect(await takenApart(written([]))).toMatchObject({ setsPolicy: false })
+})
 
 test('a hunt takes all that a file says of its cluster, its units with the texts of their files', async () => {
   const text = '[Service]\nExecStart=/usr/bin/web\n'

@@ -32,8 +32,13 @@ export interface OwnCluster extends Omit<Partial<Setting>, 'topology'> {
  * @param text a name, or the path of a schedule
  * @throws UsageError
  */
-export async function clusterOf(text: string): Promise<OwnCluster> {
-  if (Object.hasOwn(TOPOLOGIES, text)) return { topology: TOPOLOGIES[text] as Topology }
+export const clusterOf = async (text: string): Promise<OwnCluster> => (await takenApart(text)).cluster
+
+/** The same, and whether the file gives the update server a policy, which is no part of that. */
+export async function takenApart(
+  text: string,
+): Promise<{ readonly cluster: OwnCluster; readonly setsPolicy?: boolean }> {
+  if (Object.hasOwn(TOPOLOGIES, text)) return { cluster: { topology: TOPOLOGIES[text] as Topology } }
   if (/^[\w-]+$/.test(text)) {
     const known = Object.keys(TOPOLOGIES).join(', ')
     throw new UsageError(`there is no topology "${text}", expected one of ${known}, or the path of a schedule`)
@@ -42,7 +47,8 @@ export async function clusterOf(text: string): Promise<OwnCluster> {
   const brings = steps.some((step) => 'file' in step)
   const units = brings && hasFleet(topology) ? unitsBrought(await readSchedule(text)) : {}
   const limits = limitsIn(steps)
-  return { topology, tuning, startsAt, apps, ...(Object.keys(limits).length > 0 && { limits }), ...units }
+  const cluster = { topology, tuning, startsAt, apps, ...(Object.keys(limits).length > 0 && { limits }), ...units }
+  return { cluster, setsPolicy: steps.some((step) => step.do === 'set-policy') }
 }
 
 /** What a hunt makes of a cluster's file, as one line. */

@@ -79,6 +79,11 @@ test('a release waits for the end of a blackout, and other weeks know of none', 
   expect(planned(pool({ blackout: ['2026-01-06'], strategy: 'off' })).freezes).toMatchObject([{ allMs: Infinity }])
 })
 
+test('blackouts that follow each other are waited out together', () => {
+  const { freezes } = planned(pool({ blackout: ['2026-12-25', '2026-12-24', '2026-12-26', '2026-12-31'] }))
+  expect(freezes.map(({ allMs }) => Math.floor(allMs / (24 * 3_600_000)))).toEqual([2, 3, 1, 1])
+})
+
 test('a machine that boots slowly holds up the others', () => {
   const { machines } = pool()
   const slow = machines.map((machine) => (machine.id === 'm1' ? { ...machine, bootMs: 2 * 3_600_000 } : machine))

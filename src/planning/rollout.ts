@@ -67,13 +67,17 @@ export interface RolloutOptions {
 }
 
 /**
- * When a release is published to see how it goes with these dates: on the last of their days, or as they begin. Machines that wait do
- * nothing new meanwhile, so the days before that, `skippedMs`, are only to be added.
+ * When a release is published to see how it goes with these dates: on the last of their days and of those that follow without a break.
+ * Machines that wait do nothing new meanwhile, so the days before that, `skippedMs`, are only to be added.
  */
 export function lastDayOf(dates: string, { machines }: Topology): { readonly at: number; readonly skippedMs: number } {
   const spans = machines
     .filter(({ blackout = [] }) => blackout.includes(dates))
-    .map(({ timeZone = 'UTC' }) => spanOfDates(dates, timeZone))
+    .map(({ blackout = [], timeZone = 'UTC' }) => {
+      const { from, to } = spanOfDates(dates, timeZone)
+      const all = blackout.map((each) => spanOfDates(each, timeZone)).toSorted((a, b) => a.from - b.from)
+      return { from, to: all.reduce((end, next) => (next.from <= end + 1 ? Math.max(end, next.to) : end), to) }
+    })
   const begins = Math.min(...spans.map(({ from }) => from))
   const at = Math.max(begins, Math.max(...spans.map(({ to }) => to)) + 1 - DAY_MS)
   return { at, skippedMs: at - begins }

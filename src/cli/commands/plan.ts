@@ -21,7 +21,7 @@ import { printPlan } from '../plan-words.ts'
 import { progress } from '../progress.ts'
 import { refuse } from '../slips.ts'
 import { paint, print, warn } from '../terminal.ts'
-import { clusterOf, type OwnCluster, remarksOn } from '../topologies.ts'
+import { type OwnCluster, remarksOn, takenApart } from '../topologies.ts'
 import { PlanThreads } from './plan-threads.ts'
 
 interface PlanOptions {
@@ -97,20 +97,22 @@ export async function planCommand(given: string | undefined, options: PlanOption
   return plans.some(({ broken }) => Object.keys(broken).length > 0) ? EXIT.violated : EXIT.holds
 }
 
+const POLICY_LEFT_OUT =
+  'its set-policy is left out: these times are for a server that hands the release to all who ask. seatrial run goes by it'
+
 async function settingOf(given: string | undefined, { members, workers, window, boot }: PlanOptions): Promise<Planned> {
   if (given !== undefined && (members ?? workers ?? window) !== undefined) {
     throw new UsageError(
       `${given} says which machines there are: --members, --workers and --window are for a cluster without a file`,
     )
   }
-  const {
-    topology,
-    tuning: own,
-    limits,
-  }: OwnCluster = given === undefined ? clusterWith(members, workers, window) : await clusterOf(given)
+  const { cluster, setsPolicy } =
+    given === undefined ? { cluster: clusterWith(members, workers, window) } : await takenApart(given)
+  const { topology, tuning: own, limits }: OwnCluster = cluster
   refuse(given ?? '', channelSlips(topology, CHANNEL_ORDER))
   const remarks = [
     ...remarksOn({ topology, limits }),
+    ...(setsPolicy ? [POLICY_LEFT_OUT] : []),
     ...(boot !== undefined && topology.machines.some(({ bootMs }) => bootMs !== undefined)
       ? ['--boot is not for machines that have boots of their own']
       : []),
