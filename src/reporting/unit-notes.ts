@@ -1,9 +1,9 @@
 // What else a report says of the units of a run, a line for each: how long they were there, how soon after reboots, what was
-// assumed of them, and why some failed.
+// assumed of them, why some failed, and why some had no place.
 
 import type { Event, EventOf } from '../history/event.ts'
 import { assumptionWords } from './fleet-words.ts'
-import { names } from './placement-words.ts'
+import { names, reasonWords } from './placement-words.ts'
 import { presencesOf } from './presence.ts'
 import { returnsOf, returnWords, servicesOf, serviceWords } from './services.ts'
 import { count } from './time-words.ts'
@@ -11,7 +11,7 @@ import { count } from './time-words.ts'
 const MOST = 6
 
 export interface UnitNote {
-  readonly about: 'services' | 'back after reboots' | 'assumed' | 'failed'
+  readonly about: 'services' | 'back after reboots' | 'assumed' | 'failed' | 'no place'
   readonly says: string
 }
 
@@ -23,6 +23,7 @@ export function unitNotes(events: readonly Event[]): readonly UnitNote[] {
     { about: 'back after reboots', says: returnWords(returnsOf(events, presences)) },
     { about: 'assumed', says: listed(assumptionsOf(events)) },
     { about: 'failed', says: listed(failuresOf(events)) },
+    { about: 'no place', says: listed(withoutPlaceIn(events)) },
   ]
   return notes.filter(({ says }) => says !== '')
 }
@@ -41,6 +42,16 @@ function assumptionsOf(events: readonly Event[]): readonly string[] {
     programs.set(says, (programs.get(says) ?? new Set()).add(event.unit))
   }
   return [...programs].map(([says, units]) => `${says} (${names([...units])})`)
+}
+
+/** The engine's last word on each unit that it never placed. */
+function withoutPlaceIn(events: readonly Event[]): readonly string[] {
+  const placed = new Set(events.flatMap((event) => (event.kind === 'unit.placed' ? [event.unit] : [])))
+  const reasons = new Map<string, string>()
+  for (const event of events) {
+    if (event.kind === 'unit.unplaceable' && !placed.has(event.unit)) reasons.set(event.unit, reasonWords(event.why))
+  }
+  return [...reasons].map(([unit, why]) => `${unit} (${why})`)
 }
 
 /** The last failure of each unit. */
