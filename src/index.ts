@@ -9,6 +9,7 @@ export { minimise, type Minimised, type MinimiseOptions } from './harness/minimi
 export { runTrial, runTrialNow, type Tried } from './harness/trial.ts'
 export type { Event, EventOf, Fact, LockFact, MachineFact, RolloutFact, UpdateFact } from './history/event.ts'
 export { formatHistory, type History, HistoryInvalid, parseHistory } from './history/codec.ts'
+export { type OwnEvent, ownEvents, record } from './history/own-events.ts'
 export { invariants } from './invariants/index.ts'
 export { both, type Counted, each, held, type Invariant, undecided, violated } from './invariants/invariant.ts'
 export type { View } from './invariants/history/view.ts'
@@ -24,34 +25,26 @@ export {
   releaseUntilSure,
   untilOpen,
 } from './locksmith/daemon.ts'
-export { acquire, attempt, type Attempt, recorded, release, setMax, status, unlock } from './locksmith/lock.ts'
+export { attempt, type Attempt, recorded } from './locksmith/lock.ts'
 export { acquired, decode, encode, released, resized, type Semaphore, semaphoreKey } from './locksmith/semaphore.ts'
 export type { FleetLockProgram, MachineContext, Platform, RealPrograms, RunningOs } from './machine/platform.ts'
 export { engineConfig, locksmithConfig, proveBoot, reference } from './machine/reference.ts'
-export { reboot } from './machine/reboot.ts'
 export type { MachineSpec, Role, Strategy, Topology, WindowSpec } from './machine/topology.ts'
 export { QUICK, QUICK_UPDATES, REALISTIC, REALISTIC_UPDATES, type Tuning, type UpdateTuning } from './machine/tuning.ts'
+export { cancel, firstOf, join, random, receive, send, spawn } from './runtime/checked-operations.ts'
 export { Mailbox } from './runtime/mailbox.ts'
 export {
   Call,
-  cancel,
   type Ending,
   fail,
-  firstOf,
-  join,
   now,
   ok,
   Operation,
   type Outcome,
   type Program,
-  random,
-  receive,
   type Received,
-  record,
-  send,
   sleep,
   sleepUntil,
-  spawn,
   unknown,
   wallClock,
 } from './runtime/operation.ts'
@@ -59,7 +52,17 @@ export { cluster, type DrawnFleet, type DrawnUpdates, type Pace, type ScheduleOp
 export { formatSchedule, parseSchedule, ScheduleInvalid } from './schedule/codec.ts'
 export { defineAction, defineFault, type OwnAction, type OwnFault, type OwnKinds } from './schedule/own-kinds.ts'
 export type { Schedule, Step, When } from './schedule/schedule.ts'
-export { compact, leaseGrant, leaseKeepAlive, leaseRevoke, put, range, remove, txn, watch } from './store/contract.ts'
+export {
+  compact,
+  leaseGrant,
+  leaseKeepAlive,
+  leaseRevoke,
+  put,
+  range,
+  remove,
+  txn,
+  watch,
+} from './store/checked-calls.ts'
 export { type NextBoot, nextBoot, type SlotTable } from './updates/boot/slots.ts'
 export type { EngineHandle, EngineHandle as EngineDesk } from './updates/engine/handle.ts'
 export { ENGINE_RULES, type EngineConfig, type EngineRules, updateEngine } from './updates/engine/engine.ts'
@@ -68,6 +71,7 @@ export { SERVER_RULES, type ServerRules } from './updates/server/rules.ts'
 export { openUpdateService, type UpdateService } from './updates/server/service.ts'
 export type { DockerWorldOptions } from './worlds/docker/docker-world.ts'
 export { dockerWorld } from './worlds/docker/on-demand.ts'
+export { acquire, reboot, release, setMax, status, unlock } from './testing/checked-lock.ts'
 export { expectTrial, type ToHoldOptions, type TrialExpectation, TrialFailed } from './testing/expect-trial.ts'
 export { scheduleArbitrary } from './testing/schedules.ts'
 export { simWorld } from './worlds/sim/sim-world.ts'

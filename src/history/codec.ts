@@ -6,6 +6,7 @@ import { JsonInvalid, parseJson } from '../runtime/json.ts'
 import { withDerivedId } from './derived-id.ts'
 import type { Event } from './event.ts'
 import { factSchema } from './fact-schema.ts'
+import { isOwn, ownSchema } from './own-events.ts'
 
 /** What a history is of. `schedule` is checked by whoever knows schedules. */
 export interface HistoryHeader {
@@ -103,8 +104,10 @@ function checked<T>(schema: z.ZodType<T>, raw: unknown, number: number, expected
 /** One half after the other: both at once would be copied into one. */
 function checkedEvent(raw: unknown, number: number): Event {
   checked(stampSchema, raw, number, 'an event')
-  return checked(factSchema, raw, number, 'an event') as Event
+  return checked(schemaOf(raw), raw, number, 'an event') as Event
 }
+
+const schemaOf = (raw: unknown): z.ZodType => (isOwn(raw) ? ownSchema : factSchema)
 
 function parsed(line: string): unknown {
   try {
@@ -146,4 +149,7 @@ const endSchema = z.looseObject({ seatrial: z.literal('end'), events: z.int().no
 
 const stampSchema = z.looseObject({ id: z.string(), at: z.number(), source: z.string(), seq: z.int().positive() })
 
-export const eventSchema: z.ZodType<Event> = z.intersection(stampSchema, factSchema)
+export const eventSchema: z.ZodType<Event> = z.custom<Event>().superRefine((raw, context) => {
+  const error = stampSchema.safeParse(raw).error ?? schemaOf(raw).safeParse(raw).error
+  for (const issue of error?.issues ?? []) context.addIssue({ ...issue })
+})

@@ -20,7 +20,14 @@ const OFF = {
 } as const
 
 /** A few words for one event on one line, without its time and source. However much an event says, they stay few. */
-export const describeEvent = (event: Event): string => shortened(printableLine(wordsFor(event)), LONGEST)
+export const describeEvent = (event: Event): string =>
+  shortened(printableLine('own' in event ? ownWords(event) : wordsFor(event)), LONGEST)
+
+/** Of a kind that the platform has made up nothing is known: it is shown as it was recorded. */
+function ownWords(event: Event & { readonly own: unknown }): string {
+  const { id: _id, at: _at, source: _source, seq: _seq, own: _own, kind, ...fields } = event
+  return Object.keys(fields).length === 0 ? kind : `${kind} ${JSON.stringify(fields)}`
+}
 
 function wordsFor(event: Event): string {
   switch (event.kind) {

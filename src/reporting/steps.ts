@@ -43,7 +43,7 @@ type Facts = Omit<StepOutcome, 'number' | 'step' | 'words' | 'operation' | 'faul
 export function stepOutcomes(result: RunResult): readonly StepOutcome[] {
   const facts = new Map<number, Facts>()
   for (const event of result.events) {
-    if (!('step' in event)) continue
+    if (!('step' in event) || 'own' in event) continue
     const before = facts.get(event.step) ?? { witnessed: [] }
     facts.set(event.step, withEvent(before, event))
   }

@@ -57,14 +57,19 @@ function placeOf(
   const mark = lane.marks.find((each) => each.index === index)
   if (mark) return { x: mark.x, y: mark.y }
   // What a step came to is told at the bar of the step.
-  const begun =
-    'step' in event ? events.findIndex((each) => each.kind === 'step.applied' && each.step === event.step) : index
+  const begun = isOfStep(event)
+    ? events.findIndex((each) => each.kind === 'step.applied' && each.step === event.step)
+    : index
   const box = lane.boxes.find((each) => each.index === begun)
   return { x: scale.x(event.at), y: box ? box.y + box.height / 2 : lane.anchorY }
 }
 
+/** In an event of the platform's own, `step` means what its author likes. */
+const isOfStep = (event: Event): event is Extract<Event, { readonly step: number }> =>
+  'step' in event && !('own' in event)
+
 function laneOf(event: Event, index: number, lanes: readonly Lane[]): Lane | undefined {
-  if ('step' in event) return lanes.find((lane) => lane.kind === 'steps')
+  if (isOfStep(event)) return lanes.find((lane) => lane.kind === 'steps')
   const versions = lanes.find((lane) => lane.kind === 'versions')
   if (versions?.marks.some((mark) => mark.index === index && mark.kind !== 'grant')) return versions
   const subject = subjectOf(event)
