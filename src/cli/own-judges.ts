@@ -3,23 +3,48 @@
 // a hunt hands over the smallest schedule at which it does.
 
 import { types } from 'node:util'
-import { z } from 'zod'
 import type { OwnPromises } from '../harness/judge.ts'
 import { goals } from '../invariants/goals.ts'
 import type { View } from '../invariants/history/view.ts'
 import { invariants } from '../invariants/index.ts'
-import { type Counted, type Invariant, violated } from '../invariants/invariant.ts'
+import { type Counted, held, type Invariant, undecided, violated } from '../invariants/invariant.ts'
+import type { Violation } from '../invariants/verdict.ts'
 import { suggestion } from '../runtime/meant.ts'
+import {
+  fieldOf,
+  fields,
+  FUNCTION,
+  is,
+  listOf,
+  optional,
+  returnedWrong,
+  type Shape,
+  TEXT,
+  wrong,
+} from '../runtime/shapes.ts'
 import { stackOf } from './exit.ts'
 
-const VERDICT = z.discriminatedUnion('kind', [
-  z.object({ kind: z.literal('holds'), judged: z.int().min(0) }),
-  z.object({ kind: z.literal('undecided'), why: z.string() }),
-  z.object({
-    kind: z.literal('violated'),
-    violation: z.object({ says: z.string(), at: z.number().default(0), events: z.array(z.string()).default([]) }),
-  }),
+const VIOLATION = fields(
+  { says: TEXT, at: optional(is('milliseconds', Number.isFinite)), events: optional(listOf(TEXT)) },
+  '{ says, at, events }',
+)
+const VERDICTS = new Map<unknown, Shape>([
+  ['holds', fields({ judged: is('a count', (value) => Number.isSafeInteger(value) && Number(value) >= 0) })],
+  ['undecided', fields({ why: TEXT })],
+  ['violated', fields({ violation: VIOLATION })],
 ])
+const VERDICT: Shape = (value) => {
+  const shape = VERDICTS.get(fieldOf(value, 'kind'))
+  return shape ? shape(value) : wrong(value, 'what each, held, violated or undecided return')
+}
+
+/** With the fields of a verdict, all of them and no others. */
+function plain(verdict: Counted): Counted {
+  if (verdict.kind === 'holds') return held(verdict.judged)
+  if (verdict.kind === 'undecided') return undecided(verdict.why)
+  const { says, at, events }: Pick<Violation, 'says'> & Partial<Violation> = verdict.violation
+  return violated({ says, at: at ?? 0, events: [...(events ?? [])] })
+}
 
 /** @throws RangeError where one lacks a field, or its name is taken */
 export function checkedPromises(own: OwnPromises): OwnPromises {
@@ -41,18 +66,22 @@ export function noSuchPromise(invariant: string | undefined, own: OwnPromises): 
 function refuse(
   list: string,
   given: unknown,
-  fields: readonly string[],
+  needed: readonly string[],
   taken: readonly { readonly id: string }[],
 ): void {
   if (!Array.isArray(given)) throw new RangeError(`${list} is no list, expected [ … ]`)
   const ids = new Set<unknown>(taken.map(({ id }) => id))
   for (const [index, one] of (given as readonly unknown[]).entries()) {
-    const valueOf = (field: string): unknown => Reflect.get(Object(one), field)
-    const missing = ['id', ...fields].find((field) => valueOf(field) === undefined)
+    const valueOf = (field: string): unknown => fieldOf(one, field)
+    const missing = ['id', ...needed].find((field) => valueOf(field) === undefined)
     if (missing !== undefined) throw new RangeError(`${list}[${index}] has no ${missing}`)
-    const waits = fields.find((field) => types.isAsyncFunction(valueOf(field)))
+    const waits = needed.find((field) => types.isAsyncFunction(valueOf(field)))
     if (waits !== undefined)
       throw new RangeError(`${list}[${index}]: ${waits} is async, expected a function without it`)
+    for (const field of ['id', ...needed]) {
+      const found = (field === 'judge' || field === 'met' ? FUNCTION : TEXT)(valueOf(field))
+      if (found) throw new RangeError(`${list}[${index}].${field} ${found.why}`)
+    }
     if (ids.has(valueOf('id'))) throw new RangeError(`${list}[${index}]: there is a "${String(valueOf('id'))}" already`)
     ids.add(valueOf('id'))
   }
@@ -64,8 +93,9 @@ function checkedPromise(one: Invariant): Invariant {
   const failed = (how: string): Counted => violated({ says: `The judge of ${id} ${how}.`, at: 0, events: [] })
   const judge = (view: View): Counted => {
     try {
-      const verdict = VERDICT.safeParse(one.judge(view)).data
-      return verdict ?? failed('gave no verdict, expected what each, held, violated or undecided return')
+      const verdict = one.judge(view)
+      const found = VERDICT(verdict)
+      return found ? failed(`gave no verdict: ${returnedWrong('what it returns', found)}`) : plain(verdict)
     } catch (error) {
       const [what, where] = stackOf(error).split(/\n +at /)
       return failed(`threw ${what}${where === undefined ? '' : `, at ${where}`}`)

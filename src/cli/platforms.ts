@@ -8,6 +8,7 @@ import { closestName } from '../runtime/meant.ts'
 import type { Platform } from '../machine/platform.ts'
 import { reference } from '../machine/reference.ts'
 import { UsageError } from './exit.ts'
+import { checkedPieces } from './own-pieces.ts'
 import { guardProcess } from './subject.ts'
 
 export interface LoadedPlatform {
@@ -36,7 +37,7 @@ export async function loadPlatform(path: string | undefined): Promise<LoadedPlat
   if (!isPlatform(loaded.default)) throw new UsageError(`${path}: its default export ${NO_PLATFORM}`)
   const mistake = mistakeIn(loaded.default)
   if (mistake !== undefined) throw new UsageError(`${path}: ${mistake}`)
-  return { platform: loaded.default, module }
+  return { platform: checkedPieces(loaded.default), module }
 }
 
 const NO_PLATFORM = 'is no platform, expected an object with name, proveBoot and lockDaemon'

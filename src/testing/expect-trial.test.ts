@@ -7,7 +7,7 @@ import { z } from 'zod'
 import uncoordinated from '../../platforms/seeded-bugs/uncoordinated.ts'
 import { violatedBy } from '../harness/judge.ts'
 import { runTrialNow } from '../harness/trial.ts'
-import { each, type Invariant } from '../invariants/invariant.ts'
+import { each, held, type Invariant } from '../invariants/invariant.ts'
 import type { Platform } from '../machine/platform.ts'
 import { reference } from '../machine/reference.ts'
 import { QUICK } from '../machine/tuning.ts'
@@ -43,6 +43,14 @@ test.each([
   ['answers nothing', () => {}, 'gave no verdict'],
   ['throws', (view: { nope: { x: 1 } }) => view.nope.x, /threw TypeError: .*, at .*expect-trial\.test\.ts/],
   ['names no events', () => ({ kind: 'violated', violation: { says: 'It broke.' } }), 'It broke.'],
+  ['returns held uncalled', () => held, 'what it returns is a function that was not called'],
+  ['has a text for a violation', () => each([1], () => 'bad' as never), 'its violation is "bad", expected { says'],
+  [
+    'names events, not their ids',
+    () => each([1], () => ({ says: 'No.', at: 0, events: [{ id: 'm0.1/1' } as never] })),
+    'its violation.events[0] is { id }, expected a text',
+  ],
+  ['looks at its cases async', () => each([1], (async () => {}) as never), 'its violation is a Promise'],
   ['is async', async () => ({ kind: 'holds', judged: 1 }), 'judge is async'],
 ])('a judge that %s does not pass', async (_, judge, says) => {
   const invariants = [{ ...noReboots, judge } as unknown as Invariant]
@@ -54,7 +62,16 @@ test.each([
   [{ fleet: 'allways' }, 'did you mean "always"'],
   [{ pace: 'fast' }, 'pace cannot be fast'],
   [{ without: ['hang', 'set-clok'] }, 'did you mean "set-clock"'],
+  [{ invariant: { id: 'mine' } }, 'options.invariant is { id }, expected the id of a promise'],
+  [{ runs: 'many' }, 'options.runs is "many", expected a number'],
+  [{ faults: { do: 'nap' } }, 'options.faults is { do }, expected a list'],
+  [{ topology: 3 }, 'options.topology is 3, expected { machines }'],
+  [{ goals: [{ id: 'mine', says: 'It is.', met: true }] }, 'goals[0].met is true, expected a function'],
+  [500, 'options is 500'],
 ])('%j is refused', (options, says) => expect(expectTrial(reference).toHold(options as object)).rejects.toThrow(says))
+
+test('a path is not taken for a schedule', () =>
+  expect(expectTrial(reference).toHoldOn('s.json' as never)).rejects.toThrow(/schedule is "s.json", .*parseSchedule/))
 
 describe('a hunt for one promise', () => {
   const few = { runs: 3, updates: 'never', fleet: 'never', out } as const

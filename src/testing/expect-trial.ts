@@ -2,6 +2,7 @@
 
 import { inTurns } from '../cli/in-turns.ts'
 import { checkedPromises, noSuchPromise } from '../cli/own-judges.ts'
+import { checkedPieces } from '../cli/own-pieces.ts'
 import { mistakeIn } from '../cli/platforms.ts'
 import { guardedSim } from '../cli/subject.ts'
 import { hunt } from '../harness/hunt.ts'
@@ -9,6 +10,7 @@ import type { HuntTally } from '../harness/hunt-tally.ts'
 import { goalsMissed, type OwnPromises } from '../harness/judge.ts'
 import { runTrialNow, type Tried } from '../harness/trial.ts'
 import { suggestion } from '../runtime/meant.ts'
+import { fields, is, listOf, NUMBER, optional, refuse, TEXT } from '../runtime/shapes.ts'
 import type { Platform } from '../machine/platform.ts'
 import type { ScheduleOptions } from '../schedule/arbitrary.ts'
 import { kinds } from '../schedule/kinds.ts'
@@ -58,16 +60,18 @@ export class TrialFailed extends Error {
   }
 }
 
-export function expectTrial(platform: Platform): TrialExpectation {
+export function expectTrial(given: Platform): TrialExpectation {
   if (!('groupBy' in Map)) throw new Error('seatrial needs Node 22.22 or newer, and this test runs in an older one')
-  const mistake = mistakeIn(platform)
+  const mistake = mistakeIn(given)
   if (mistake !== undefined) throw new TypeError(`expectTrial: ${mistake}`)
+  const platform = checkedPieces(given)
   const toHold: TrialExpectation['toHold'] = (options = {}) => {
     const at = stackBelow(toHold)
     return huntInTime(platform, options, at)
   }
   const toHoldOn: TrialExpectation['toHoldOn'] = async (schedule, options = {}) => {
     const at = stackBelow(toHoldOn)
+    refuse('toHoldOn: schedule', SCHEDULE(schedule), toHoldOn)
     const { out, faults, actions, ...own } = checked(options, ON_ONE_SCHEDULE)
     const time = await timeOfTest()
     addKinds({ faults, actions })
@@ -152,6 +156,22 @@ const OPTIONS: Readonly<Record<keyof ToHoldOptions, true>> = {
   ...{ units: true, maxSteps: true, limits: true, without: true },
 }
 
+const TOPOLOGY = fields({ machines: listOf(fields({ id: TEXT })) })
+const STEPS = listOf(fields({ do: TEXT }))
+const SCHEDULE = fields(
+  { topology: TOPOLOGY, tuning: fields({}), steps: STEPS },
+  "a schedule, such as parseSchedule(readFileSync(path, 'utf8'))",
+)
+
+/** Promises, goals and choices are looked at by themselves. */
+const TYPES = fields({
+  ...{ runs: optional(NUMBER), seed: optional(NUMBER), maxSteps: optional(NUMBER) },
+  ...{ out: optional(TEXT), startsAt: optional(TEXT), faults: optional(STEPS), actions: optional(STEPS) },
+  ...{ topology: optional(TOPOLOGY), tuning: optional(fields({})), limits: optional(fields({})) },
+  units: optional(fields({})),
+  invariant: optional(is('the id of a promise; those of your own go in invariants: [ … ]', (id) => !TEXT(id))),
+})
+
 const HOW_OFTEN = ['never', 'sometimes', 'always']
 
 /** Types are often stripped unchecked, and `updates: true` would draw no update. */
@@ -170,6 +190,7 @@ function refuseWrongChoices(options: ToHoldOptions): void {
 
 /** What is misspelt would be left out, and the test pass without it. */
 function checked<Options extends ToHoldOptions>(options: Options, allowed: object): Options {
+  refuse('options', TYPES(options), checked)
   const known = Object.keys(allowed)
   const strange = Object.keys(options).find((name) => !known.includes(name))
   if (strange !== undefined) {
