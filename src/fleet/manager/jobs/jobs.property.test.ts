@@ -90,3 +90,20 @@ test.each(['Requisite', 'Requires'])('a failure for %s= that leads back to itsel
   })
   expect(bench.state('c.service')).toBe('loaded active/running')
 })
+
+test('a unit that is loaded anew does not end for the one of its name that went before', () => {
+  const bench = new ManagerBench()
+  const { manager } = bench
+  const text = `[Unit]\nOnSuccess=b.service\n${service('ExecStart=app --stop-ms 700')}`
+  bench.launch('a.service', text)
+  bench.pass(1_000)
+  bench.do(manager.unload('a.service'))
+  bench.pass(EACH_MS)
+  bench.do(manager.reload())
+  bench.pass(1_000)
+  bench.do(manager.load('b.service', service('ExecStart=app')))
+  bench.do(manager.load('a.service', text))
+  bench.do(manager.reload())
+  bench.pass(1_000)
+  expect(bench.state('b.service')).toBe('loaded inactive/dead')
+})

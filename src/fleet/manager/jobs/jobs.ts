@@ -92,6 +92,7 @@ export class Jobs {
   /** The unit is gone. The end of another one may have asked for its start at the last moment, which would never be over. */
   forget(unit: LoadedUnit): void {
     if (this.#jobs.get(unit.name)?.unit === unit) this.#jobs.delete(unit.name)
+    this.#seen.delete(unit.name) // or the next of its name would seem to have ended
   }
 
   /** To be called whenever a unit has changed. */
