@@ -107,3 +107,21 @@ test('a unit that is loaded anew does not end for the one of its name that went 
   bench.pass(1_000)
   expect(bench.state('b.service')).toBe('loaded inactive/dead')
 })
+
+test.each(['OnUnitActiveSec', 'OnUnitInactiveSec'])(
+  '%s counts from the last try too, where that failed for a dependency',
+  (base) => {
+    const bench = new ManagerBench()
+    bench.launch('b.service', service('ExecStart=/bin/sleep 3'))
+    bench.do(
+      bench.manager.load(
+        'a.service',
+        `[Unit]\nRequisite=b.service\nAfter=b.service\n${service('Type=oneshot', 'ExecStart=/bin/sleep 1')}`,
+      ),
+    )
+    bench.launch('a.timer', `[Timer]\nOnActiveSec=1\n${base}=10\n`)
+    bench.pass(ENOUGH_MS)
+    const refused = { kind: 'unit.failed', unit: 'a.service', result: 'dependency' }
+    expect(bench.recorded).toMatchObject(Array.from({ length: 5 }, () => refused))
+  },
+)

@@ -15,9 +15,13 @@ export type PathDefinition = Extract<Definition, { readonly kind: 'path' }>
 const BASES: { readonly [Base in TimerBase]: (times: Times) => number | undefined } = {
   active: ({ started, triggered }) => once(started, triggered),
   boot: ({ booted, triggered }) => once(booted, triggered),
-  'unit-active': ({ unitActive, triggered }) => unitActive ?? triggered,
-  'unit-inactive': ({ unitInactive, triggered }) => unitInactive ?? triggered,
+  'unit-active': ({ unitActive, triggered }) => later(unitActive, triggered),
+  'unit-inactive': ({ unitInactive, triggered }) => later(unitInactive, triggered),
 }
+
+/** A start that fails for a dependency changes nothing of the unit: by its times alone the timer would be due at once, for ever. */
+const later = (ofUnit: number | undefined, triggered: number | undefined): number | undefined =>
+  ofUnit === undefined ? triggered : Math.max(ofUnit, triggered ?? ofUnit)
 
 /** It comes once after each start of the timer. */
 const once = (base: number, triggered: number | undefined): number | undefined =>
