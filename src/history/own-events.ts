@@ -27,13 +27,21 @@ export function isOwn(raw: unknown): boolean {
 export const ownSchema = z.looseObject({ machine: z.string().nullish() })
 const FACT = fields({ kind: TEXT, machine: optional(TEXT) })
 
-const TAKEN = ['id', 'at', 'source', 'seq', 'own', 'seatrial']
+/** Fields of the history. Programs have always been able to set a stamp, as by `at: yield* now()`: only not to what no history takes. */
+const TAKEN: Readonly<Record<string, (value: unknown) => boolean>> = {
+  id: (value) => typeof value === 'string',
+  at: (value) => typeof value === 'number',
+  source: (value) => typeof value === 'string',
+  seq: (value) => Number.isSafeInteger(value) && Number(value) > 0,
+  own: () => false,
+  seatrial: () => false,
+}
 
 /** Writes an event into the run's history, as it is now. It has a `kind`, which may be one's own, and survives JSON. */
 export function record<E extends Recordable>(event: E): Operation<void> {
   refuse('record: event', FACT(event) ?? lostInJson(event, []), record)
   const fact = JSON.parse(JSON.stringify({ ...event, kind: event.kind })) as Recordable
-  const taken = TAKEN.find((name) => name in fact)
+  const [taken] = Object.entries(TAKEN).find(([name, fits]) => name in fact && !fits(fieldOf(fact, name))) ?? []
   if (taken !== undefined)
     refuse('record: event', { path: `.${taken}`, why: 'is a field of the history, expected another name' }, record)
   if (isOwnKind(fact.kind)) return plainRecord({ ...fact, own: true })

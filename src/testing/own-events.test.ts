@@ -22,6 +22,7 @@ const platform: seatrial.Platform = {
     yield* record(note)
     note.seen.push(0) // too late for the history
     yield* record({ kind: 'lock.mine', step: 1, machine: 'm0', unit: 5, version: {}, holder: null })
+    yield* record({ kind: 'mine.asked', at: yield* seatrial.now() })
     yield* record({ kind: 'lock.unread', group: '', by: 'm0', reason: 'a kind of ours' })
     yield* reference.lockDaemon(context, notices)
   },
