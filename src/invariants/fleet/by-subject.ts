@@ -72,3 +72,4 @@ export function registeredAt(view: View, id: MachineId, until: number): number |
 }
 
 export const failedOn = timelinesOf('unit.failed', placeByFleetId)
+export const upsOn = timelinesOf('unit.up', placeByFleetId)

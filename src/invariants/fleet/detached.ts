@@ -5,11 +5,10 @@ import type { Unit } from '../../fleet/unit.ts'
 import type { EventOf } from '../../history/event.ts'
 import type { View } from '../history/view.ts'
 import { activeTimesOf } from './active-times.ts'
-import { failedOn, offOf, placeByFleetId, placeOf, statesOn, timelinesOf } from './by-subject.ts'
+import { failedOn, offOf, placeByFleetId, placeOf, statesOn, timelinesOf, upsOn } from './by-subject.ts'
 import { START_MS } from './has-run.ts'
 
 const startsOn = timelinesOf('unit.detached', placeByFleetId)
-const upsOn = timelinesOf('unit.up', placeByFleetId)
 const endsOn = timelinesOf('unit.detached-ended', placeByFleetId)
 
 /**

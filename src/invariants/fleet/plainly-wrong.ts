@@ -4,7 +4,7 @@
 import { tiesOf } from '../../fleet/manager/read/ties.ts'
 import type { Job, Snapshot } from '../../fleet/snapshot.ts'
 import type { EventOf, MachineId } from '../../history/event.ts'
-import { failedOn, offOf, placeByFleetId, placeOf, statesAt, statesOn, timelinesOf } from './by-subject.ts'
+import { failedOn, offOf, placeOf, statesAt, statesOn, upsOn } from './by-subject.ts'
 import { fleetAtEnd } from './fleet-at-end.ts'
 import type { FleetState } from './fleet-state.ts'
 import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
@@ -88,8 +88,6 @@ const wasCalledByAnEnd = (view: View, { unit, machine, at }: EventOf<'unit.state
     const file = other.active === 'inactive' ? unitOf(view, other.unit, other.hash) : undefined
     return file !== undefined && tiesOf(file).starts.includes(unit) && !tiesOf(file).needs.includes(unit)
   })
-
-const upsOn = timelinesOf('unit.up', placeByFleetId)
 
 const placesOf = ({ unit, target }: Job, { machines }: Snapshot): readonly MachineId[] =>
   unit?.requirements.global ? [...machines.keys()] : target === undefined ? [] : [target]

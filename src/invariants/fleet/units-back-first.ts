@@ -13,7 +13,16 @@ import { each, type Invariant } from '../invariant.ts'
 import { conditionOf } from '../rules/conditions.ts'
 import { tiesOf } from '../../fleet/manager/read/ties.ts'
 import { hasAllItNeeds } from '../rules/ties.ts'
-import { failedOn, type OfUnit, placeByFleetId, placeOf, registeredAt, statesOn, timelinesOf } from './by-subject.ts'
+import {
+  failedOn,
+  type OfUnit,
+  placeByFleetId,
+  placeOf,
+  registeredAt,
+  statesOn,
+  timelinesOf,
+  upsOn,
+} from './by-subject.ts'
 import { copiesAt } from './copies.ts'
 import { hasPlaceFor, isPlain, isToHavePlace } from './places.ts'
 import { fleetIdOf, registryAsOf, registryDuring, sharesId } from './registry-history.ts'
@@ -156,7 +165,7 @@ function notServing(view: View, { up, id, from, until, during }: Absence): strin
  * long, nor one of which nobody knows what it is to answer with.
  */
 function isStarting(view: View, place: OfUnit, from: number, until: number): boolean {
-  const [up, ...others] = upOn(view, placeOf(place)).between(from, until)
+  const [up, ...others] = upsOn(view, placeOf(place)).between(from, until)
   const { goodAfterMs, callTimeoutMs } = view.tuning
   if (up === undefined || others.length > 0 || until - up.at >= goodAfterMs + callTimeoutMs) return false
   const [first] = answersOn(view, placeOf(place)).between(up.at, Infinity)
@@ -169,14 +178,13 @@ function isStarting(view: View, place: OfUnit, from: number, until: number): boo
 function hasComeUp(view: View, place: OfUnit, from: number, until: number): boolean {
   const [name, at] = [placeOf(place), until + CLOCK_SLACK_MS]
   return (
-    upOn(view, name).hasBetween(from, at) ||
+    upsOn(view, name).hasBetween(from, at) ||
     failedOn(view, name).hasBetween(from, at) ||
     taskFailedOn(view, name).hasBetween(from, at) ||
     [...statesOn(view, name).between(from, at)].some(isTried)
   )
 }
 
-const upOn = timelinesOf('unit.up', placeByFleetId)
 const answersOn = timelinesOf('unit.answers', placeByFleetId)
 const taskFailedOn = timelinesOf('unit.task-failed', placeOf)
 
