@@ -2,7 +2,7 @@
 
 import type { Event } from '../history/event.ts'
 import type { RunResult } from './result.ts'
-import { type StepOutcome, stepOutcomes } from './steps.ts'
+import { isOfStep, type StepOutcome, stepOutcomes } from './steps.ts'
 import { count } from './time-words.ts'
 import { violations } from './violations.ts'
 
@@ -33,7 +33,7 @@ export const gapWords = (left: number): string => `… ${count(left, 'step')} le
 function stepsBehind(result: RunResult, steps: readonly StepOutcome[]): ReadonlySet<number> {
   const behind = new Set<number>()
   for (const event of violations(result).flatMap(({ events }) => events)) {
-    if ('step' in event && !('own' in event)) behind.add(event.step)
+    if (isOfStep(event)) behind.add(event.step)
     const before = steps.filter(({ applied }) => applied !== undefined && applied.at <= event.at)
     const about = (name: string, subject: string): readonly StepOutcome[] =>
       before.filter(({ step }) => Object.entries(step).some(([key, value]) => key === name && value === subject))

@@ -1,6 +1,6 @@
 // The schedule's steps with what became of each, read from the history.
 
-import type { EventOf } from '../history/event.ts'
+import type { Event, EventOf } from '../history/event.ts'
 import { isFault } from '../schedule/kinds.ts'
 import type { Step } from '../schedule/schedule.ts'
 import { describeOperation, describeStep } from '../schedule/words.ts'
@@ -38,12 +38,16 @@ export function outcomeWords({ applied, skipped, witnessed, answered }: StepOutc
   return shortened(all.length === 0 ? `${clock(applied.at)} applied` : all.join('; '), LONGEST_WORDS)
 }
 
+/** In an event of the platform's own, `step` means what its author likes. */
+export const isOfStep = (event: Event): event is Extract<Event, { readonly step: number }> =>
+  'step' in event && !('own' in event)
+
 type Facts = Omit<StepOutcome, 'number' | 'step' | 'words' | 'operation' | 'fault'>
 
 export function stepOutcomes(result: RunResult): readonly StepOutcome[] {
   const facts = new Map<number, Facts>()
   for (const event of result.events) {
-    if (!('step' in event) || 'own' in event) continue
+    if (!isOfStep(event)) continue
     const before = facts.get(event.step) ?? { witnessed: [] }
     facts.set(event.step, withEvent(before, event))
   }

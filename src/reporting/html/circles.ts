@@ -3,6 +3,7 @@
 import type { Event } from '../../history/event.ts'
 import { describeEvent } from '../event-words.ts'
 import { machineOf } from '../sources.ts'
+import { isOfStep } from '../steps.ts'
 import { clock } from '../time-words.ts'
 import type { ReportedViolation } from '../violations.ts'
 import type { Circle, Lane } from './diagram.ts'
@@ -63,10 +64,6 @@ function placeOf(
   const box = lane.boxes.find((each) => each.index === begun)
   return { x: scale.x(event.at), y: box ? box.y + box.height / 2 : lane.anchorY }
 }
-
-/** In an event of the platform's own, `step` means what its author likes. */
-const isOfStep = (event: Event): event is Extract<Event, { readonly step: number }> =>
-  'step' in event && !('own' in event)
 
 function laneOf(event: Event, index: number, lanes: readonly Lane[]): Lane | undefined {
   if (isOfStep(event)) return lanes.find((lane) => lane.kind === 'steps')
