@@ -5,6 +5,7 @@
 
 import type { Mailbox } from './mailbox.ts'
 import { Runaway } from './runaway.ts'
+import { refuse } from './shapes.ts'
 import type { Task } from './task.ts'
 
 export type Program<T> = Generator<Operation<unknown>, T, unknown>
@@ -206,10 +207,9 @@ export class Record extends Operation<void> {
 
 /** NaN has no place among timers, and would stop all of them. It is refused here, where the stack still has the caller's line. */
 function aTime(ms: number, call: (...given: never[]) => unknown): number {
-  if (!Number.isNaN(Number(ms))) return ms
-  const error = new TypeError(`${call.name} was given ${String(ms)}, expected milliseconds`)
-  Error.captureStackTrace(error, call)
-  throw error
+  if (Number.isNaN(Number(ms)))
+    refuse(call.name, { path: '', why: `was given ${String(ms)}, expected milliseconds` }, call)
+  return ms
 }
 
 const NOW = new Now()
