@@ -114,8 +114,14 @@ const rooms = [
   },
   {
     room: 'planning',
-    code: ['harness', 'machine', 'locksmith/window\\.ts', 'updates/rollout/catalogue\\.ts', 'runtime/random\\.ts'],
-    types: ['history', 'schedule', 'worlds/[^/]+\\.ts'],
+    code: [
+      'harness',
+      'machine',
+      'locksmith/window\\.ts',
+      'updates/rollout/(?:catalogue|policy)\\.ts',
+      'runtime/random\\.ts',
+    ],
+    types: ['history', 'schedule', 'actions/set-policy\\.ts', 'updates/rollout', 'worlds/[^/]+\\.ts'],
     npm: [],
     why: 'a plan is what many trials say together: it is given a world, and how it is shown is for the caller',
   },

@@ -47,6 +47,14 @@ test.each([
   expect(text.includes('unlock')).toBe(!losesStore)
 })
 
+test('that the update server stops a rollout is said, with what lets it go on', () => {
+  expect(printed({})).not.toContain('update server')
+  const loss = { group: 'app', machine: 'm1', others: 1, stuck: 0, waiting: 0, losesStore: false, remedy: '' }
+  const text = printed({}, { stopped: { stable: 7 }, losses: [{ ...loss, stops: 'stable' }] })
+  expect(text).toContain('The update server stopped stable in 7 rollouts of 10, until somebody sets updatesEnabled')
+  expect(text).toContain('app: the update of m1 runs out of time, and the server stops stable')
+})
+
 test('a group that does not reboot by itself is named', () => {
   const machines = cluster({ both: 3 }).machines.map((machine) => ({ ...machine, strategy: 'off' as const }))
   expect(printed({})).not.toContain('strategy off')

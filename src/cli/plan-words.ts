@@ -22,6 +22,7 @@ export function printPlan(setting: Planned, plans: readonly Plan[]): void {
   ])
   printIdle(topology)
   printPictures(plans)
+  for (const plan of plans) printStopped(plan, plans)
   for (const plan of plans) printLosses(plan, plans)
   for (const plan of plans) printFreezes(plan, plans)
   for (const plan of plans) {
@@ -122,6 +123,18 @@ const pictureOf = ({ curve }: GroupFigures, longer: number): string =>
     .map((share) => LEVELS[Math.round(share * (LEVELS.length - 1))])
     .join('')
 
+function printStopped(plan: Plan, plans: readonly Plan[]): void {
+  for (const [track, times] of Object.entries(plan.stopped ?? {})) {
+    print()
+    print(
+      `${plans.length > 1 ? `With ${atOnce(plan)} at once, the` : 'The'} update server stopped ${track} in ${count(times, 'rollout')} of ${plan.rollouts}, ${UNTIL_ENABLED}:`,
+    )
+    print('  in safeMode, updates took longer than updateTimeoutMs, which counts the wait for the window and the lock')
+  }
+}
+
+const UNTIL_ENABLED = 'until somebody sets updatesEnabled again'
+
 function printFreezes(plan: Plan, plans: readonly Plan[]): void {
   if (plan.freezes.length > 0) print()
   const when = plans.length > 1 ? `With ${atOnce(plan)} at once, published` : 'Published'
@@ -134,12 +147,14 @@ function printFreezes(plan: Plan, plans: readonly Plan[]): void {
 }
 
 function printLosses(plan: Plan, plans: readonly Plan[]): void {
-  const harmful = plan.losses.filter(({ stuck, waiting, losesStore }) => stuck + waiting > 0 || losesStore)
+  const harmful = plan.losses.filter(
+    ({ stuck, waiting, losesStore, stops }) => stuck + waiting > 0 || losesStore || stops !== undefined,
+  )
   if (harmful.length === 0) return
   print()
   const when = plans.length > 1 ? `With ${atOnce(plan)} at once, if` : 'If'
   print(`${when} the first machine that reboots never comes back:`)
-  for (const { group, machine, others, stuck, waiting, losesStore, remedy } of harmful) {
+  for (const { group, machine, others, stuck, waiting, losesStore, stops, remedy } of harmful) {
     if (losesStore) {
       print(
         `  ${nameOf(group)}: ${machine} is gone, and the store's majority with it: in no group can a lock be taken or freed, until it is back or the store is restored`,
@@ -147,6 +162,11 @@ function printLosses(plan: Plan, plans: readonly Plan[]): void {
     } else if (stuck > 0) {
       print(
         `  ${nameOf(group)}: ${machine} is gone, and ${stuck} of ${count(others, 'other')} ${others === 1 ? 'stays' : 'stay'} on the old release, until somebody types: ${remedy}`,
+      )
+    }
+    if (stops !== undefined) {
+      print(
+        `  ${nameOf(group)}: the update of ${machine} runs out of time, and the server stops ${stops}, ${UNTIL_ENABLED}`,
       )
     }
     if (waiting > 0) {

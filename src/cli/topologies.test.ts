@@ -13,15 +13,18 @@ const machines = cluster({ both: 3 }).machines.map((machine) => ({ ...machine, f
 const tuning = { ...QUICK, bootMs: 1_234_000, fleet: QUICK_FLEET }
 const own = { topology: { machines }, tuning, startsAt: '2026-03-10T20:00:00Z', apps: { 'web.service': {} } }
 
-test('a policy of the update server in a file is seen, so that one can be told that it is left out', async () => {
+test('a policy of the update server in a file is kept where it is set at the beginning', async () => {
   const step = { when: { at: 0 }, do: 'set-policy', track: 'stable', policy: { maxUpdatesPerPeriod: 1 } }
   const written = (steps: readonly object[]): string => {
     const file = join(folder, `policy-${steps.length}.json`)
     writeFileSync(file, JSON.stringify({ seatrial: 'cluster', version: 1, groups: { etcd: 3 }, steps }))
     return file
   }
-  expect(await takenApart(written([step]))).toMatchObject({ setsPolicy: true })
-  expect(await takenApart(written([]))).toMatchObject({ setsPolicy: false })
+  const policies = [{ track: 'stable', policy: { maxUpdatesPerPeriod: 1 } }]
+  const later = { ...step, when: { at: 1_000 } }
+  expect(await takenApart(written([step, later]))).toMatchObject({ policies, changesPolicy: true })
+  expect(await takenApart(written([step]))).toMatchObject({ policies, changesPolicy: false })
+  expect(await takenApart(written([]))).toMatchObject({ policies: [], changesPolicy: false })
 })
 
 test('a hunt takes all that a file says of its cluster, its units with the texts of their files', async () => {

@@ -1,5 +1,6 @@
 // Which cluster is meant: one that seatrial knows by name, or that of a schedule file, which has times of its own.
 
+import type { SetPolicy } from '../actions/set-policy.ts'
 import type { DrawnUnit } from '../actions/units-arbitrary.ts'
 import type { Setting } from '../machine/setting.ts'
 import { TOPOLOGIES } from '../machine/topologies.ts'
@@ -8,7 +9,7 @@ import { REALISTIC } from '../machine/tuning.ts'
 import { hasHours, spansOf, startOf } from '../machine/window.ts'
 import { count } from '../reporting/time-words.ts'
 import type { Pace } from '../schedule/arbitrary.ts'
-import { type Limits, limitsIn } from '../schedule/own-policy.ts'
+import { type Limits, limitsIn, policiesIn } from '../schedule/own-policy.ts'
 import { pacedFor } from '../schedule/own-times.ts'
 import { unitsBrought } from '../schedule/with-units.ts'
 import { UsageError } from './exit.ts'
@@ -34,10 +35,16 @@ export interface OwnCluster extends Omit<Partial<Setting>, 'topology'> {
  */
 export const clusterOf = async (text: string): Promise<OwnCluster> => (await takenApart(text)).cluster
 
-/** The same, and whether the file gives the update server a policy, which is no part of that. */
-export async function takenApart(
-  text: string,
-): Promise<{ readonly cluster: OwnCluster; readonly setsPolicy?: boolean }> {
+export interface TakenApart {
+  readonly cluster: OwnCluster
+  /** Those of the update server, from the beginning. A hunt draws its own. */
+  readonly policies?: readonly SetPolicy[]
+  /** Later steps change them. */
+  readonly changesPolicy?: boolean
+}
+
+/** The same, and what the file says to the update server. */
+export async function takenApart(text: string): Promise<TakenApart> {
   if (Object.hasOwn(TOPOLOGIES, text)) return { cluster: { topology: TOPOLOGIES[text] as Topology } }
   if (/^[\w-]+$/.test(text)) {
     const known = Object.keys(TOPOLOGIES).join(', ')
@@ -48,7 +55,8 @@ export async function takenApart(
   const units = brings && hasFleet(topology) ? unitsBrought(await readSchedule(text)) : {}
   const limits = limitsIn(steps)
   const cluster = { topology, tuning, startsAt, apps, ...(Object.keys(limits).length > 0 && { limits }), ...units }
-  return { cluster, setsPolicy: steps.some((step) => step.do === 'set-policy') }
+  const policies = policiesIn(steps)
+  return { cluster, policies, changesPolicy: steps.filter((step) => step.do === 'set-policy').length > policies.length }
 }
 
 /** What a hunt makes of a cluster's file, as one line. */

@@ -4,6 +4,7 @@ import type { Event, MachineId } from '../history/event.ts'
 import { startOf, windowOf } from '../machine/window.ts'
 import { openAround } from '../locksmith/window.ts'
 import type { Schedule } from '../schedule/schedule.ts'
+import type { PolicyDenial } from '../updates/rollout/rollout.ts'
 import { PUBLISHED_AT_MS } from './rollout.ts'
 
 /** One rollout, as its machines saw it. */
@@ -13,6 +14,8 @@ export interface Rollout {
   readonly broken: readonly string[]
   /** Those that wait for something that is gone. */
   readonly stuck: readonly MachineId[]
+  /** The tracks whose updates the server switched off, since too many ran out of time. */
+  readonly stopped: readonly string[]
   /** It was given up so long after the publication, while more time might have brought more; undefined: it came to its end. */
   readonly cutMs: number | undefined
 }
@@ -33,6 +36,12 @@ export interface Arrival {
 
 export const publishedAt = (events: readonly Event[]): number =>
   (events.find((event) => event.kind === 'phase' && event.phase === 'storm')?.at ?? 0) + PUBLISHED_AT_MS
+
+const STOPS: PolicyDenial = 'error-maxTimedOutUpdatesLimitReached'
+
+export const stoppedIn = (events: readonly Event[]): readonly string[] => [
+  ...new Set(events.flatMap((event) => (event.kind === 'update.checked' && event.why === STOPS ? [event.track] : []))),
+]
 
 export function arrivalsIn({ topology, startsAt }: Schedule, events: readonly Event[]): readonly Arrival[] {
   const published = publishedAt(events)

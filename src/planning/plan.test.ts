@@ -3,9 +3,10 @@ import type { MachineSpec, Topology } from '../machine/topology.ts'
 import { REALISTIC_UPDATES } from '../machine/tuning.ts'
 import { cluster } from '../schedule/arbitrary.ts'
 import type { Limits } from '../schedule/own-policy.ts'
+import type { Policy } from '../updates/rollout/policy.ts'
 import { simWorld } from '../worlds/sim/sim-world.ts'
 import { plan, type Plan, simulated } from './plan.ts'
-import { rolloutOf } from './rollout.ts'
+import { type Planned, rolloutOf } from './rollout.ts'
 
 const pool = (having: Partial<MachineSpec> = {}): Topology => ({
   machines: cluster({ members: 1, workers: 3 }).machines.map((machine) =>
@@ -13,8 +14,10 @@ const pool = (having: Partial<MachineSpec> = {}): Topology => ({
   ),
 })
 
-function planned(topology: Topology, max?: number, tuning = REALISTIC_UPDATES, limits?: Limits): Plan {
-  const setting = { topology, tuning, limits }
+const planned = (topology: Topology, max?: number, tuning = REALISTIC_UPDATES, limits?: Limits): Plan =>
+  planFor({ topology, tuning, limits }, max)
+
+function planFor(setting: Planned, max?: number): Plan {
   const planning = plan(setting, 3, max)
   for (let next = planning.next(); ;) {
     if (next.done) return next.value
@@ -131,6 +134,42 @@ test('a group whose weekly window is just over when the one before it is done ha
   const done = planned({ machines: [member!, canary, ...later.map((machine) => ({ ...machine, after: [canary.id] }))] })
   expect(done.cutMs).toBeUndefined()
   expect(appOf(done).all.most / (24 * 3_600_000)).toBeGreaterThan(8)
+})
+
+const under = (policy: Partial<Policy>, topology = pool(), track = 'stable'): Plan =>
+  planFor({ topology, tuning: REALISTIC_UPDATES, policies: [{ do: 'set-policy', track, policy }] })
+
+test.each(['stable', 'lts'])(
+  'a server that grants one update a day on %s takes a day for each further machine',
+  (channel) => {
+    const day = 24 * 3_600_000
+    const paced = under({ maxUpdatesPerPeriod: 1, periodMs: day }, pool({ channel }), channel)
+    const { median, most } = appOf(paced).all
+    expect([Math.floor(median / day), Math.floor(most / day), paced.cutMs, paced.stopped]).toEqual([
+      2,
+      2,
+      undefined,
+      undefined,
+    ])
+  },
+)
+
+test('with office hours a release that is published on Friday night waits for Monday', () => {
+  const hour = 3_600_000
+  const policies = [{ do: 'set-policy', track: 'stable', policy: { officeHours: true, timeZone: 'UTC' } }] as const
+  const setting = { topology: pool(), tuning: REALISTIC_UPDATES, startsAt: '2026-01-09T06:00:00Z', policies }
+  const { median } = appOf(planFor(setting)).all
+  expect(median / hour).toBeGreaterThan(63)
+  expect(median / hour).toBeLessThan(65)
+})
+
+test('in safe mode the wait for a window stops the rollout, unless updates have time for it', () => {
+  const nightly = pool({ window: { start: '04:00', length: '1h' } })
+  const hasty = under({ safeMode: true, maxUpdatesPerPeriod: 1 }, nightly)
+  expect([hasty.stopped, appOf(hasty).all.median, hasty.cutMs]).toEqual([{ stable: 3 }, Infinity, undefined])
+  const patient = under({ safeMode: true, maxUpdatesPerPeriod: 1, updateTimeoutMs: 26 * 3_600_000 }, nightly)
+  expect([patient.stopped, appOf(patient).all.most < Infinity]).toEqual([undefined, true])
+  expect(patient.losses).toMatchObject([{ stops: 'stable' }])
 })
 
 test('a policy that breaks a promise is told', () => {

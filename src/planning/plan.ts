@@ -4,9 +4,9 @@ import type { MachineId } from '../history/event.ts'
 import { violatedBy } from '../harness/judge.ts'
 import { runTrialNow } from '../harness/trial.ts'
 import { reference } from '../machine/reference.ts'
-import { groupsOf, majorityOf, membersOf, type Topology } from '../machine/topology.ts'
+import { groupsOf, machineOf, majorityOf, membersOf, type Topology } from '../machine/topology.ts'
 import type { InstantWorld } from '../worlds/world.ts'
-import { type Arrival, arrivalsIn, publishedAt, type Rollout } from './arrivals.ts'
+import { type Arrival, arrivalsIn, publishedAt, type Rollout, stoppedIn } from './arrivals.ts'
 import { type GroupFigures, figuresOf, spanOf } from './figures.ts'
 import { lastDayOf, type Planned, rolloutOf, type RolloutOptions } from './rollout.ts'
 
@@ -21,6 +21,8 @@ export interface Plan {
   readonly groups: readonly GroupFigures[]
   /** In how many rollouts each promise broke. */
   readonly broken: Readonly<Record<string, number>>
+  /** In how many the update server stopped each track. Absent: in none. */
+  readonly stopped?: Readonly<Record<string, number>>
   readonly losses: readonly Loss[]
   readonly freezes: readonly Freeze[]
 }
@@ -44,6 +46,8 @@ export interface Loss {
   readonly waiting: number
   /** The store has no majority without it: no group goes on, and nothing that is typed is heard. */
   readonly losesStore: boolean
+  /** The track that the update server stops, as the machine's update runs out of time. Absent: none. */
+  readonly stops?: string
   /** What to type, so that they go on. */
   readonly remedy: string
 }
@@ -62,6 +66,7 @@ export function simulated(world: InstantWorld, setting: Planned, { number, ...op
     arrivals: arrivalsIn(schedule, recording.events),
     broken: violatedBy(judgement),
     stuck: waits.flatMap(({ machines, forGood }) => (forGood ? machines : [])),
+    stopped: stoppedIn(recording.events),
     cutMs: isCut ? recording.endedAt - publishedAt(recording.events) : undefined,
   }
 }
@@ -98,15 +103,18 @@ export function* plan(
     return { dates, allMs: lastDayOf(dates, topology).skippedMs + (times.length === 0 ? Infinity : Math.max(...times)) }
   })
 
-  const broken: Record<string, number> = {}
-  for (const id of [...ordinary, ...others.slice(gone.length)].flatMap((rollout) => rollout.broken)) {
-    broken[id] = (broken[id] ?? 0) + 1
-  }
+  const withoutLoss = [...ordinary, ...others.slice(gone.length)]
+  const broken = counted(withoutLoss.flatMap((rollout) => rollout.broken))
+  const stops = ordinary.flatMap((rollout) => rollout.stopped)
+  const stopped = stops.length > 0 && { stopped: counted(stops) }
   const spanMs = spanOf(arrivals)
-  const cuts = [...ordinary, ...others.slice(gone.length)].flatMap(({ cutMs }) => cutMs ?? [])
+  const cuts = withoutLoss.flatMap(({ cutMs }) => cutMs ?? [])
   const cut = cuts.length > 0 && { cutMs: Math.min(...cuts) }
-  return { max, rollouts, spanMs, ...cut, groups: figuresOf(arrivals, spanMs), broken, losses, freezes }
+  return { max, rollouts, spanMs, ...cut, groups: figuresOf(arrivals, spanMs), broken, ...stopped, losses, freezes }
 }
+
+const counted = (names: readonly string[]): Record<string, number> =>
+  Object.fromEntries([...Map.groupBy(names, (name) => name)].map(([name, all]) => [name, all.length]))
 
 const firstOf = (group: string, arrivals: readonly Arrival[]): MachineId | undefined =>
   arrivals
@@ -124,5 +132,6 @@ function lossOf(topology: Topology, rollout: Rollout | undefined, group: string,
   const remedy = `locksmithctl unlock ${machine}${group === '' ? '' : ` --group ${group}`}`
   const members = membersOf(topology)
   const losesStore = members.filter((id) => id !== machine).length < majorityOf(members.length)
-  return { group, machine, others: others.length, stuck, waiting, losesStore, remedy }
+  const stops = rollout?.stopped.find((track) => track === machineOf(topology, machine)?.channel)
+  return { group, machine, others: others.length, stuck, waiting, losesStore, ...(stops && { stops }), remedy }
 }

@@ -1,6 +1,7 @@
 // One simulated rollout: a release is published at some time of some day, and machines take it as their policy lets them. What
 // differs from one to the next is that time, and all that chance decides: when a machine asks for updates, who gets the lock.
 
+import type { SetPolicy } from '../actions/set-policy.ts'
 import type { Setting } from '../machine/setting.ts'
 import { groupsOf, hasUpdates, membersOf, type Topology } from '../machine/topology.ts'
 import { startingAt } from '../machine/window.ts'
@@ -11,10 +12,12 @@ import { RandomStream } from '../runtime/random.ts'
 import type { Limits } from '../schedule/own-policy.ts'
 import type { Schedule, Step } from '../schedule/schedule.ts'
 import { CHANNEL_ORDER } from '../updates/rollout/catalogue.ts'
+import { type Policy, SEEDED_POLICY } from '../updates/rollout/policy.ts'
 
 const RELEASE = '1.1.0'
 
-const DAY_MS = 24 * 3_600_000
+const HOUR_MS = 3_600_000
+const DAY_MS = 24 * HOUR_MS
 const WEEK_MS = 7 * DAY_MS
 
 /** By then machines that were started together ask for updates each at a time of its own. */
@@ -36,6 +39,23 @@ function longestMs({ machines }: Topology): number {
   return turnsMs + Math.max(onceMs, Math.min((1 + later.size) * onceMs, Math.floor(MOST_MACHINE_MS / machines.length)))
 }
 
+/**
+ * How much longer it may take by the policies of the update server. Machines have their turns in rounds, each of which ends with its
+ * period or when its updates run out of time, and the next begins when somebody asks again.
+ */
+function heldBackMs({ machines }: Topology, policies: readonly SetPolicy[]): number {
+  const tracks = [...Map.groupBy(policies, ({ track }) => track)].map(([track, steps]) => {
+    const policy = steps.reduce<Policy>((all, step) => ({ ...all, ...step.policy }), SEEDED_POLICY)
+    const following = machines.filter(({ channel }) => channel === track).length
+    const rounds = Math.ceil(following / policy.maxUpdatesPerPeriod) + (policy.safeMode ? 1 : 0)
+    const roundMs = Math.max(policy.periodMs, policy.updateTimeoutMs) + HOUR_MS
+    return policy.officeHours ? WEEK_MS * Math.ceil((rounds * roundMs) / OFFICE_WEEK_MS) : rounds * roundMs
+  })
+  return Math.min(Math.max(0, ...tracks), Math.floor(MOST_MACHINE_MS / machines.length))
+}
+
+const OFFICE_WEEK_MS = 40 * HOUR_MS
+
 /** Machines that wait for days look after their slot of the lock so often: nothing comes of it here, and it took most of the time. */
 const RECONCILE_MS = 900_000
 
@@ -45,6 +65,8 @@ const SOME_WEEK = Date.UTC(2026, 0, 5)
 /** A cluster, and its policy. */
 export interface Planned extends Setting {
   readonly limits?: Limits | undefined
+  /** Those of the update server. */
+  readonly policies?: readonly SetPolicy[] | undefined
 }
 
 /** Whether the windows of some machines move against those of UTC in the course of a year. */
@@ -84,14 +106,15 @@ export function lastDayOf(dates: string, { machines }: Topology): { readonly at:
 }
 
 /** The schedule of one of many: each has a number. */
-export function rolloutOf({ limits, ...setting }: Planned, number: number, options: RolloutOptions = {}): Schedule {
+export function rolloutOf(planned: Planned, number: number, options: RolloutOptions = {}): Schedule {
+  const { limits, policies = [], ...setting } = planned
   const { max, lost, blackout } = options
   const { tuning } = setting
   const topology = blackout === undefined ? withoutBlackouts(setting.topology) : setting.topology
   const week = hasSeasons(topology) ? (number * WEEKS_APART) % WEEKS : 0
   const sinceMs = week * WEEK_MS + new RandomStream(number, 'planning').below(WEEK_MS)
   // machines that wait for a window are at rest, so that a storm is over; only what happens in one can lose a machine
-  const longest = longestMs(topology) + (blackout === undefined ? 0 : DAY_MS)
+  const longest = longestMs(topology) + heldBackMs(topology, policies) + (blackout === undefined ? 0 : DAY_MS)
   const [stormMs, settleMs] = lost === undefined ? [DAY_MS, longest] : [longest, DAY_MS]
   const groups = membersOf(topology).length === 0 ? [] : groupsOf(topology)
   return {
@@ -111,7 +134,7 @@ export function rolloutOf({ limits, ...setting }: Planned, number: number, optio
       ...(lost === undefined
         ? []
         : [{ when: { on: 'reboot.started', machine: lost, plusMs: 0 }, do: 'power-cut', machine: lost } as const]),
-      ...published(topology),
+      ...published(topology, policies),
     ],
   }
 }
@@ -121,7 +144,7 @@ const withoutBlackouts = ({ machines }: Topology): Topology => ({
 })
 
 /** To every channel that somebody follows; without updates an operator asks all machines to reboot. */
-function published(topology: Topology): readonly Step[] {
+function published(topology: Topology, policies: readonly SetPolicy[]): readonly Step[] {
   const when = { at: PUBLISHED_AT_MS }
   if (!hasUpdates(topology)) return topology.machines.map(({ id }) => ({ when, do: 'ask-reboot', machine: id }))
   const followed = new Set(topology.machines.flatMap(({ channel }) => channel ?? []))
@@ -130,6 +153,7 @@ function published(topology: Topology): readonly Step[] {
   return [
     // a server begins with alpha, beta and stable alone
     ...own.map((channel): Step => ({ when: { at: 0 }, do: 'add-channel', channel })),
+    ...policies.filter(({ track }) => followed.has(track)).map((step): Step => ({ when: { at: 0 }, ...step })),
     ...[...(first === undefined ? [] : [first]), ...own].map((channel): Step => ({
       when,
       do: 'publish',

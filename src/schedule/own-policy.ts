@@ -1,6 +1,7 @@
 // A hunt on a cluster of one's own asks whether its policy is safe. A drawn step may give a machine another window or strategy, but not
 // where the policy rests on those: that it is unsafe without them is no find.
 
+import type { SetPolicy } from '../actions/set-policy.ts'
 import { type MachineSpec, machineOf, strategyOf, type Topology } from '../machine/topology.ts'
 import type { Operation, Schedule, Step } from './schedule.ts'
 
@@ -31,6 +32,12 @@ export function keepsLimits({ steps }: Pick<Schedule, 'steps'>, limits: Limits =
     steps.some((step) => step.do === 'set-max' && step.group === group && step.max === max && isAtBeginning(step)),
   )
 }
+
+/** What the update server goes by from the beginning. */
+export const policiesIn = (steps: readonly Step[]): readonly SetPolicy[] =>
+  steps.flatMap((step) =>
+    step.do === 'set-policy' && isAtBeginning(step) ? [{ do: step.do, track: step.track, policy: step.policy }] : [],
+  )
 
 const isAtBeginning = ({ when }: Step): boolean => 'at' in when && when.at === 0
 
