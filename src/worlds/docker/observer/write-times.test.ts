@@ -37,3 +37,8 @@ test('what somebody else’s update server was told has numbers of its own', () 
   const told: Event = { ...stamp, kind: 'updates.told', revision: 3, catalogue: '{}', tookMs: 1 }
   expect(withWriteTimes([told, write(1, 60, 3)]).map(({ at }) => at)).toEqual([5, 60])
 })
+
+test('what a platform calls a revision in an event of its own dates nothing', () => {
+  const own = { ...granted(5, 99), kind: 'config.loaded', own: true } as unknown as Event
+  expect(withWriteTimes([own, write(1, 60, 3)]).map(({ at }) => at)).toEqual([5, 60])
+})

@@ -3,6 +3,7 @@
 // So a write happened no later than the first event that mentions its revision or a later one.
 
 import type { Event } from '../../../history/event.ts'
+import { isOwn } from '../../../history/own-events.ts'
 
 /** The source of what etcd's v2 store did, which counts its revisions for itself. */
 export const V2_SOURCE = 'store-v2'
@@ -35,6 +36,9 @@ const isOfLock = ({ source, kind }: Event): boolean =>
 
 const isWrite = ({ kind }: Event): boolean => kind === 'store.put' || kind === 'store.deleted'
 
-/** What somebody else's update server was told is numbered for itself: only of that is it known how long it took. */
+/**
+ * What somebody else's update server was told is numbered for itself: only of that is it known how long it took. What a platform calls
+ * a revision in an event of its own may be anything.
+ */
 const namesRevision = (event: Event): event is Event & { readonly revision: number } =>
-  'revision' in event && typeof event.revision === 'number' && !('tookMs' in event)
+  'revision' in event && typeof event.revision === 'number' && !('tookMs' in event) && !isOwn(event)
