@@ -39,9 +39,12 @@ const KNOWN: ReadonlySet<string> = new Set(['GROUP', 'SERVER', 'REBOOT_STRATEGY'
 /** What Flatcar's manual has people write to switch updates off. */
 const NO_SERVER = 'disabled'
 
-/** Undefined: the file is not that plain, and nobody can say. With the line ends of Windows update_engine reads other values. */
+/**
+ * Undefined: the file is not that plain, and nobody can say. With the line ends of Windows update_engine reads other values,
+ * and a byte order mark or a space that is not ASCII belongs to the key.
+ */
 export function plainConf(text: string): PlainConf | undefined {
-  if (text.includes('\r')) return undefined
+  if (/[^\S \t\n]/.test(text)) return undefined
   const said = new Map<string, string>()
   for (const line of text.split('\n').map((each) => each.trim())) {
     if (line === '' || line.startsWith('#')) continue
