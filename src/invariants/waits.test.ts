@@ -4,7 +4,7 @@ import { describe, expect, test } from '@jest/globals'
 import type { Judgement } from './verdict.ts'
 import { reference } from '../machine/reference.ts'
 import type { MachineSpec } from '../machine/topology.ts'
-import { QUICK, type Tuning } from '../machine/tuning.ts'
+import { QUICK, QUICK_UPDATES, type Tuning } from '../machine/tuning.ts'
 import { cluster } from '../schedule/arbitrary.ts'
 import { fleetTimes } from '../schedule/fleet-arbitrary.ts'
 import type { Step } from '../schedule/schedule.ts'
@@ -152,4 +152,26 @@ test('a clone waits for its id, and the run says whose that is', () => {
     { machines: ['m3'], says: 'm3 waits for its id in fleet, which m0 has too', forGood: false },
   ])
   expect(judgement.verdict).toBe('undecided')
+})
+
+describe('a machine that cannot be given a slot', () => {
+  const closed: Step = { when: { at: 0 }, do: 'set-max', group: 'pool', max: 0 }
+  const later = (step: Step): Step => ({ ...step, when: { at: 2_000 } })
+
+  test('since its group is closed waits for good, and for nobody', () => {
+    const { verdict, waits } = judged([closed, later(ask('m3'))])
+    expect([verdict, waits]).toEqual([
+      'holds',
+      [{ machines: ['m3'], says: 'm3 waits for the lock, whose max is 0', forGood: true }],
+    ])
+  })
+
+  test('since it is told to ask a FleetLock server that the cluster lacks breaks no promise', () => {
+    const told: Step = { when: { at: 0 }, do: 'configure', machine: 'm3', strategy: 'fleetlock' }
+    const judgement = judged([told, later(ask('m3'))], { machine: { channel: 'stable' }, tuning: QUICK_UPDATES })
+    expect([judgement.verdict, waitsOf(judgement)]).toEqual([
+      'undecided',
+      [expect.stringMatching(/^m3 waits for a FleetLock server/)],
+    ])
+  })
 })

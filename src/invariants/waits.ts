@@ -3,7 +3,7 @@
 
 import type { EventOf, MachineId } from '../history/event.ts'
 import { durationToStart } from '../locksmith/window.ts'
-import { type MachineSpec, majorityOf, membersOf, strategyOf } from '../machine/topology.ts'
+import { hasFleetLock, type MachineSpec, majorityOf, membersOf, strategyOf } from '../machine/topology.ts'
 import { localTime, startOf } from '../machine/window.ts'
 import { bootedWell } from './history/booted-well.ts'
 import { inForce } from './history/configurations.ts'
@@ -60,7 +60,13 @@ function reasonOf(view: View, spec: MachineSpec): Reason | undefined {
   if (goneIn(view).has(spec.id)) return undefined
   if (bootedWell(view, spec.id) === undefined) return toComeUp(view, spec)
   if (strategyOf(spec) === 'off' || pendingReboot(view, spec.id) === undefined) return undefined
-  return forItsWindow(view, spec) ?? forThoseBefore(view, spec) ?? forItsSoak(view, spec) ?? forItsLock(view, spec)
+  return (
+    forItsWindow(view, spec) ??
+    forThoseBefore(view, spec) ??
+    forItsSoak(view, spec) ??
+    forItsServer(view, spec) ??
+    forItsLock(view, spec)
+  )
 }
 
 /** It is down, or its boot has yet to prove itself. */
@@ -111,6 +117,20 @@ function forItsSoak(view: View, { id, group, soakMs = 0 }: MachineSpec): Reason 
     : undefined
 }
 
+/** It was told later to ask a FleetLock server, which a cluster has only for machines that are delivered so. */
+export function forItsServer({ topology }: View, { strategy, group }: MachineSpec): Reason | undefined {
+  if (strategy !== 'fleetlock') return undefined
+  if (!hasFleetLock(topology)) {
+    return {
+      what: 'for a FleetLock server: there is one only where a machine begins with that strategy',
+      forGood: false,
+    }
+  }
+  return group === ''
+    ? { what: 'for the FleetLock server, which takes no group without a name', forGood: false }
+    : undefined
+}
+
 function forItsLock(view: View, { id, group, ...spec }: MachineSpec): Reason | undefined {
   if (strategyOf({ id, group, ...spec }) === 'reboot') return undefined
   if (!hasQuorum(view)) return { what: 'for the store, which has no majority', forGood: isStoreLost(view) }
@@ -119,6 +139,7 @@ function forItsLock(view: View, { id, group, ...spec }: MachineSpec): Reason | u
   if (last === undefined || semaphore === undefined || semaphore.holders.includes(id)) return undefined
   if (semaphore.free > 0) return forItsTurn(view, last.event.at)
   const { holders } = semaphore
+  if (holders.length === 0) return { what: 'for the lock, whose max is 0', forGood: true }
   const forGood = holders.every((holder) => goneIn(view).has(holder))
   const gone = forGood ? `, which ${holders.length === 1 ? 'is' : 'are'} gone` : ''
   const remedy = holders.map((holder) => unlockCommand(group, holder)).join('; ')

@@ -228,7 +228,7 @@ function* operatorReboot(context: MachineContext, lockDaemon: Supervisor): Progr
 function refusal(taken: Attempt): string {
   switch (taken.kind) {
     case 'full':
-      return `the lock is held by ${taken.holders.join(', ')}`
+      return taken.holders.length === 0 ? 'the max of the lock is 0' : `the lock is held by ${taken.holders.join(', ')}`
     case 'unsure':
       return taken.reason
     case 'done':

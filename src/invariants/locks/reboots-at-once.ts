@@ -10,7 +10,7 @@ import { memoised } from '../history/memo.ts'
 import { Timeline } from '../history/timeline.ts'
 import type { View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
-import { needWords, type RebootNeed } from '../waits.ts'
+import { forItsServer, needWords, type RebootNeed } from '../waits.ts'
 import { semaphoresDuring } from './semaphores.ts'
 import { opensAt } from './windows.ts'
 
@@ -69,6 +69,7 @@ function* needsOf(view: View, withinMs: number): Generator<Chance> {
     const { strategy, group } = now
     if (
       strategyOf({ ...spec, strategy }) === 'off' ||
+      forItsServer(view, now) !== undefined ||
       maySoak(view, now, from) ||
       now.after !== undefined ||
       begun?.kind === 'machine.off'

@@ -11,7 +11,7 @@ import { toleratedMs, settlingOf, UNSETTLED } from '../history/settling.ts'
 import { traceOf } from '../history/traces.ts'
 import type { View } from '../history/view.ts'
 import { longestOpen } from '../rules/hours.ts'
-import { needWords, pendingReboot, stillOpen, waitOf, waitsOf } from '../waits.ts'
+import { forItsServer, needWords, pendingReboot, stillOpen, waitOf, waitsOf } from '../waits.ts'
 import { turnSince } from './order.ts'
 
 /**
@@ -79,10 +79,10 @@ function metBy(view: View, machine: MachineId): number {
   return met
 }
 
-/** Since when the lock can be had; undefined: somebody holds it, the document is broken, or the store has no majority. */
+/** Since when the lock can be had; undefined: somebody holds it, the document is broken, or there is nobody to ask. */
 function lockFreeSince(view: View, spec: MachineSpec): number | undefined {
   if (strategyOf(spec) === 'reboot') return 0
-  if (!hasQuorum(view)) return undefined
+  if (!hasQuorum(view) || forItsServer(view, spec) !== undefined) return undefined
   const last = view.versions.get(spec.group)?.at(-1)
   if (last === undefined) return 0
   const { semaphore } = last
