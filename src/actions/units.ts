@@ -1,4 +1,4 @@
-// What people do with units, through the API of any machine. One action a verb of fleetctl; all are one request, so that
+// What people do with units, through the API of any machine. One action a verb of fleetctl; each makes one change, so that
 // what was acknowledged is known.
 
 import fc from 'fast-check'
@@ -10,12 +10,13 @@ import { UnitFileInvalid } from '../fleet/unit-file/parse.ts'
 import { parseTypedUnitFile } from '../fleet/unit-file/typed.ts'
 import { fleetOf } from '../machine/topology.ts'
 import type { Tuning } from '../machine/tuning.ts'
-import type { Program } from '../runtime/operation.ts'
+import type { Outcome, Program } from '../runtime/operation.ts'
+import { fieldOf } from '../runtime/shapes.ts'
 import { type Json, request } from '../runtime/wire.ts'
 import { noFleetOn } from '../steps/missing.ts'
 import type { Action, Answered } from './action.ts'
 import { shorterFiles } from './shorter-files.ts'
-import { SAMPLE_UNITS, type UnitPool } from './unit-pool.ts'
+import { SAMPLE_UNITS, templateOf, type UnitPool } from './unit-pool.ts'
 
 interface UnitStep<V extends string> {
   readonly do: V
@@ -61,8 +62,8 @@ const NAMES_UNIT: Says = {
 }
 
 export const submitUnitAction = unitAction<SubmitUnit>('submit-unit', BRINGS_FILE, put('inactive'))
-export const loadUnitAction = unitAction<LoadUnit>('load-unit', MAY_BRING_FILE, put('loaded'))
-export const startUnitAction = unitAction<StartUnit>('start-unit', MAY_BRING_FILE, put('launched'))
+export const loadUnitAction = unitAction<LoadUnit>('load-unit', MAY_BRING_FILE, create('loaded'))
+export const startUnitAction = unitAction<StartUnit>('start-unit', MAY_BRING_FILE, create('launched'))
 export const stopUnitAction = unitAction<StopUnit>('stop-unit', NAMES_UNIT, put('loaded'))
 export const unloadUnitAction = unitAction<UnloadUnit>('unload-unit', NAMES_UNIT, put('inactive'))
 export const destroyUnitAction = unitAction<DestroyUnit>('destroy-unit', NAMES_UNIT, ({ machine, unit }, tuning) =>
@@ -117,6 +118,22 @@ function put(desired: TargetState) {
   }
 }
 
+/** The same, but an instance that is not there and brings no file is made of the template that the registry has. */
+function create(desired: TargetState) {
+  const asked = put(desired)
+  return function* (step: FileStep<string>, tuning: Tuning): Program<Answered> {
+    const { machine, unit, file } = step
+    const answered = yield* asked(step, tuning)
+    const template = templateOf(unit)
+    const isAbsent = file === undefined && answered.detail.startsWith('409')
+    if (!isAbsent || template === undefined || template === unit) return answered
+    const stored = yield* send(machine, 'GET', unitPath(template), undefined, tuning)
+    const options = stored.kind === 'ok' ? (fieldOf(stored.value.body, 'options') as Json | undefined) : undefined
+    if (options === undefined) return answered
+    return yield* ask(machine, 'PUT', unitPath(unit), { name: unit, desiredState: desired, options }, tuning)
+  }
+}
+
 /** The API takes a write to the store and a read; each may take as long as a call to the store. */
 const patience = (tuning: Tuning): number => 3 * tuning.callTimeoutMs
 
@@ -132,12 +149,23 @@ export function* ask(
   tuning: Tuning,
   kept?: (key: string, value: unknown) => unknown,
 ): Program<Answered> {
+  const outcome = yield* send(machine, method, target, body, tuning)
+  if (outcome.kind !== 'ok') return { outcome: outcome.kind, detail: outcome.reason }
+  const { status, body: says } = outcome.value
+  return answeredBy(status, says === undefined ? '' : JSON.stringify(says, kept))
+}
+
+function* send(
+  machine: string,
+  method: string,
+  target: string,
+  body: Json | undefined,
+  tuning: Tuning,
+): Program<Outcome<ApiReply>> {
   const contentTypes = body === undefined ? [] : ['application/json']
   const sent = { method, target, contentTypes, body: body === undefined ? '' : JSON.stringify(body) }
-  const outcome = yield* request(machine, FLEET_SERVICE, sent, patience(tuning))
-  if (outcome.kind !== 'ok') return { outcome: outcome.kind, detail: outcome.reason }
-  const { status, body: says } = outcome.value as unknown as ApiReply // the only server is fleet's
-  return answeredBy(status, says === undefined ? '' : JSON.stringify(says, kept))
+  const outcome: Outcome<unknown> = yield* request(machine, FLEET_SERVICE, sent, patience(tuning))
+  return outcome as Outcome<ApiReply> // the only server is fleet's
 }
 
 /** What an answer of fleet's API means. 503 leaves it open whether a change was made. */
