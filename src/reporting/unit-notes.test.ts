@@ -10,3 +10,9 @@ test('of a unit that never had a place the reason is given, and not of one that 
   const notes = unitNotes(story.place('b.service', 'm0').events)
   expect(notes.find(({ about }) => about === 'no place')?.says).toMatch(/^a\.service \([^;]*no ssd[^;]*\)$/)
 })
+
+test('so it is of one that has lost its place', () => {
+  const story = new FleetStory().create('a.service').place('a.service', 'm0')
+  story.tell('m0', { kind: 'unit.unplaceable', unit: 'a.service', why: { m1: 'no ssd' } })
+  expect(unitNotes(story.events).find(({ about }) => about === 'no place')?.says).toMatch(/^a\.service \(.*no ssd/)
+})

@@ -44,12 +44,12 @@ function assumptionsOf(events: readonly Event[]): readonly string[] {
   return [...programs].map(([says, units]) => `${says} (${names([...units])})`)
 }
 
-/** The engine's last word on each unit that it never placed. */
+/** The units of which the engine's last word is that no machine can take them. */
 function withoutPlaceIn(events: readonly Event[]): readonly string[] {
-  const placed = new Set(events.flatMap((event) => (event.kind === 'unit.placed' ? [event.unit] : [])))
   const reasons = new Map<string, string>()
   for (const event of events) {
-    if (event.kind === 'unit.unplaceable' && !placed.has(event.unit)) reasons.set(event.unit, reasonWords(event.why))
+    if (event.kind === 'unit.unplaceable') reasons.set(event.unit, reasonWords(event.why))
+    else if (event.kind === 'unit.placed') reasons.delete(event.unit)
   }
   return [...reasons].map(([unit, why]) => `${unit} (${why})`)
 }

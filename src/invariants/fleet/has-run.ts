@@ -7,6 +7,7 @@ import { isLeaving } from '../history/leaving.ts'
 import { memoised } from '../history/memo.ts'
 import { Spans } from '../history/spans.ts'
 import type { Reboot, View } from '../history/view.ts'
+import { hasItsMetadata } from '../rules/units.ts'
 import { tiesOf, triggeredBy } from '../../fleet/manager/read/ties.ts'
 import { type ActiveTime, activeTimesOf } from './active-times.ts'
 import { byFleetId, failedOn, offOf, placeByFleetId, placeOf, statesOn, timelinesOf } from './by-subject.ts'
@@ -105,10 +106,13 @@ const downsOf = timelinesOf('unit.down', ({ unit }) => unit)
 /** Whether the unit ended although it was still to run there and its machine did not go down. */
 function endedByItself(view: View, { from: { unit, machine, hash }, end }: ActiveTime): boolean {
   if (end?.kind !== 'unit.state') return false
-  const isWanted = registryDuring(view, end.at, end.at).every(({ jobs }) => {
-    const job = jobs.get(unit)
-    const isHere = job?.target === machine || job?.unit?.requirements.global === true
-    return isHere && job?.targetState === 'launched' && job.unit?.hash === hash
+  const isWanted = registryDuring(view, end.at, end.at).every(({ jobs, machines }) => {
+    const [job, there] = [jobs.get(unit), machines.get(machine)]
+    if (job?.targetState !== 'launched' || job.unit?.hash !== hash) return false
+    const { requirements } = job.unit
+    // its agent stops it before the engine has taken it away
+    if (there !== undefined && !hasItsMetadata(requirements, there.metadata)) return false
+    return job.target === machine || requirements.global
   })
   return isWanted && !isTakenDown(view, end)
 }

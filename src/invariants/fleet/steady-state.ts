@@ -13,8 +13,8 @@ import { answeringOf, canAnswer } from './serving.ts'
 import type { View } from '../history/view.ts'
 import { conditionOf } from '../rules/conditions.ts'
 import { isSilent } from './silence.ts'
-import { whyNotRun } from './why-not-run.ts'
-import { fitsNoCluster, isUnplaceable } from './without-place.ts'
+import { noPlaceWords, whyNotRun } from './why-not-run.ts'
+import { allWithoutPlace, fitsNoCluster, isUnplaceable } from './without-place.ts'
 
 /**
  * Promises about a unit say nothing if it never ran or did not come back, so the verdict is then undecided. It is never a violation: whether an
@@ -34,6 +34,7 @@ export const steadyState: Invariant = {
     const isExcused = (each: Started): boolean => homeless.has(each) && !fitsNoCluster(view, each.unit)
     const counted = homeless.size === started.length ? started : started.filter((each) => !isExcused(each))
     const missing = [...refused(view), ...counted.flatMap((unit) => whatIsMissing(view, unit))]
+    if (missing.length === 0) missing.push(...nothingLeft(view, started))
     return missing.length === 0 ? held(counted.length) : undecided(inShort(missing))
   },
 }
@@ -66,6 +67,13 @@ function startedUnits(view: View): readonly Started[] {
   }
   return [...started.values()]
 }
+
+/** No unit runs in the end, since the machines that had them are gone or have changed. */
+const nothingLeft = (view: View, started: readonly Started[]): readonly string[] =>
+  allWithoutPlace(
+    view,
+    started.map(({ name }) => name),
+  ).map((name) => `${name} has no place in the end: ${noPlaceWords(view, name)}`)
 
 /** Units whose start was refused, and that the registry never had. */
 function* refused(view: View): Generator<string> {

@@ -1,5 +1,6 @@
 // Why a unit has not run, in the words of whoever knows: systemd, the machine's agent, or the engine that found no place.
 
+import { whyNot } from '../../fleet/placement/explain.ts'
 import type { EventOf } from '../../history/event.ts'
 import { eventsOf } from '../history/kinds.ts'
 import type { View } from '../history/view.ts'
@@ -7,8 +8,9 @@ import { shutsOut } from '../rules/ties.ts'
 import { byFleetId, statesAt } from './by-subject.ts'
 import { isOwnEnd } from './copies.ts'
 import type { Stay } from './has-run.ts'
-import { unitOf } from './registry-history.ts'
+import { registryOf, unitOf } from './registry-history.ts'
 import { isAtRest } from './shown-units.ts'
+import { allWithoutPlace } from './without-place.ts'
 
 /**
  * The half of a sentence that follows the unit's name.
@@ -42,7 +44,14 @@ export function whyNotRun(view: View, unit: string, stay?: Stay): string {
   }
   const homeless = last('unit.unplaceable')
   if (homeless) return `has not run: no machine can take it (${reasons(homeless.why)})`
-  return 'has not run: no machine was to run it'
+  // the engine says nothing of global units
+  return `has not run: ${allWithoutPlace(view, [unit]).length > 0 ? noPlaceWords(view, unit) : 'no machine was to run it'}`
+}
+
+/** By the registry in the end. */
+export function noPlaceWords(view: View, unit: string): string {
+  const last = registryOf(view).at(-1)
+  return `no machine can take it (${reasons(last ? whyNot(last.snapshot, unit) : {})})`
 }
 
 /** A unit that started on the machine just as this one came to rest, and for which systemd stops it. */

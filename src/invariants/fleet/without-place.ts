@@ -2,6 +2,7 @@
 
 import { decide } from '../../fleet/placement/decide.ts'
 import { desiredOn } from '../../fleet/placement/desired.ts'
+import type { Snapshot } from '../../fleet/snapshot.ts'
 import type { Unit } from '../../fleet/unit.ts'
 import type { View } from '../history/view.ts'
 import { activeTimesOf } from './active-times.ts'
@@ -12,8 +13,20 @@ import type { RegistryVersion } from './registry-version.ts'
 export function isUnplaceable(view: View, name: string): boolean {
   if (activeTimesOf(view).has(name)) return false
   const snapshot = registryOf(view).findLast((version) => isToRun(version, name))?.snapshot
-  const job = snapshot?.jobs.get(name)
-  if (snapshot === undefined || job?.unit === undefined) return false
+  return snapshot !== undefined && hasNoPlace(snapshot, name)
+}
+
+/** Those of these units that are to run in the end, if no machine can take any of them; else none. */
+export function allWithoutPlace(view: View, names: readonly string[]): readonly string[] {
+  const last = registryOf(view).at(-1)
+  if (last === undefined) return []
+  const wanted = names.filter((name) => isToRun(last, name))
+  return wanted.every((name) => hasNoPlace(last.snapshot, name)) ? wanted : []
+}
+
+function hasNoPlace(snapshot: Snapshot, name: string): boolean {
+  const job = snapshot.jobs.get(name)
+  if (job?.unit === undefined) return false
   if (!job.unit.requirements.global) return decide(snapshot).waiting.includes(name)
   return [...snapshot.machines.keys()].every((machine) => !desiredOn(snapshot, machine).units.has(name))
 }
