@@ -32,6 +32,7 @@ export function* runStep(
   const runner = new StepRunner(storm, step, number)
   const instant = yield* firstOf({ due: due(storm, step, after), over: stormOver(storm) })
   if (instant.winner === 'over') {
+    // also where the trigger came too late: stored histories have these words, and reports tell the two apart
     yield* runner.skip('at' in step.when ? 'the storm was over' : 'its trigger did not come')
     return
   }

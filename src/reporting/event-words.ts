@@ -7,6 +7,7 @@ import { fleetRecordGone, fleetRecordWords } from './fleet-documents.ts'
 import { fleetWords } from './fleet-words.ts'
 import { printableLine, shortened } from './printable.ts'
 import { semaphoreWords, semaphoreAt } from './semaphores.ts'
+import { NO_TRIGGER } from './storm-end.ts'
 import { documentWords } from './update-documents.ts'
 
 const LONGEST = 300
@@ -157,7 +158,8 @@ function wordsFor(event: Event): string {
     case 'step.applied':
       return `step ${event.step} (${event.does}) is applied`
     case 'step.skipped':
-      return `step ${event.step} (${event.does}) is skipped: ${event.why}`
+      // the event alone does not tell whether the trigger came too late, or never
+      return `step ${event.step} (${event.does}) is skipped: ${event.why}${event.why === NO_TRIGGER ? ' in time' : ''}`
     case 'step.mended':
       return `step ${event.step} (${event.does}) is mended`
     case 'step.witnessed':

@@ -1,10 +1,10 @@
-// What the schedule asked for and the run did not come to: steps that were skipped or failed, releases that nobody was
-// offered, reboot windows that never opened.
+// What the schedule asked for and the run did not come to: steps that were skipped, cut short or failed, releases that nobody
+// was offered, reboot windows that never opened.
 
 import { stepsToNowhere } from './nowhere.ts'
 import { shortened } from './printable.ts'
 import type { RunResult } from './result.ts'
-import { type StepOutcome, stepOutcomes } from './steps.ts'
+import { cutShortWords, type StepOutcome, stepOutcomes } from './steps.ts'
 import { capital, count } from './time-words.ts'
 
 const LONGEST = 160
@@ -16,8 +16,10 @@ export function leftOut(result: RunResult): readonly string[] {
   const answered = (outcome: 'fail' | 'unknown'): readonly StepOutcome[] =>
     steps.filter((step) => step.answered?.outcome === outcome && !told.has(step.number))
   const skipped = steps.filter(({ applied }) => applied === undefined)
+  const cutShort = steps.filter(({ cutShortMs }) => cutShortMs !== undefined)
   return [
     ...sentence('Never done', skipped, ({ skipped: why }) => why?.why ?? 'its time never came'),
+    ...sentence('Cut short', cutShort, cutShortWords),
     ...sentence('Failed', answered('fail'), ({ answered: answer }) => answer?.detail),
     ...sentence('Not known to be done', answered('unknown'), ({ answered: answer }) => answer?.detail),
     ...neverOffered(result),

@@ -6,7 +6,8 @@ import type { Step } from '../schedule/schedule.ts'
 import { describeOperation, describeStep } from '../schedule/words.ts'
 import { shortened } from './printable.ts'
 import type { RunResult } from './result.ts'
-import { clock } from './time-words.ts'
+import { StormEnd } from './storm-end.ts'
+import { clock, spell } from './time-words.ts'
 
 export interface StepOutcome {
   /** Counts from 1, as the history does. */
@@ -19,6 +20,8 @@ export interface StepOutcome {
   readonly fault: boolean
   readonly applied?: EventOf<'step.applied'>
   readonly mended?: EventOf<'step.mended'>
+  /** The storm ended before the fault's time was up, after so long. */
+  readonly cutShortMs?: number
   readonly skipped?: EventOf<'step.skipped'>
   readonly answered?: EventOf<'operator.answered'>
   readonly witnessed: readonly EventOf<'step.witnessed'>[]
@@ -27,16 +30,23 @@ export interface StepOutcome {
 const LONGEST_WORDS = 300
 
 /** What became of a step, with the evidence: `00:12.000 m1 is off; 00:15.000 m1 answers`. */
-export function outcomeWords({ applied, skipped, witnessed, answered }: StepOutcome): string {
+export function outcomeWords(outcome: StepOutcome): string {
+  const { applied, mended, skipped, witnessed, answered } = outcome
   if (skipped) return `skipped: ${skipped.why}`
   if (!applied) return 'not reached'
   const seen = witnessed.map(
     ({ at, verdict, evidence }) => `${clock(at)} ${verdict === 'seen' ? '' : `${verdict}: `}${evidence}`,
   )
   const answer = answered ? [`${clock(answered.at)} ${answered.outcome}: ${answered.detail}`] : []
-  const all = [...seen, ...answer]
+  const early = cutShortWords(outcome)
+  const cut = mended && early !== undefined ? [`${clock(mended.at)} mended ${early}`] : []
+  const all = [...seen.slice(0, 1), ...cut, ...seen.slice(1), ...answer]
   return shortened(all.length === 0 ? `${clock(applied.at)} applied` : all.join('; '), LONGEST_WORDS)
 }
+
+/** Undefined: it is no fault that was mended before its time. */
+export const cutShortWords = ({ cutShortMs }: StepOutcome): string | undefined =>
+  cutShortMs === undefined ? undefined : `after ${spell(cutShortMs)}: the storm ended first`
 
 /** In an event of the platform's own, `step` means what its author likes. */
 export const isOfStep = (event: Event): event is Extract<Event, { readonly step: number }> =>
@@ -51,14 +61,21 @@ export function stepOutcomes(result: RunResult): readonly StepOutcome[] {
     const before = facts.get(event.step) ?? { witnessed: [] }
     facts.set(event.step, withEvent(before, event))
   }
+  const end = new StormEnd(result)
   return result.schedule.steps.map((step, index) => ({
-    ...(facts.get(index + 1) ?? { witnessed: [] }),
+    ...withEnd(facts.get(index + 1) ?? { witnessed: [] }, step, end),
     number: index + 1,
     step,
     words: describeStep(step),
     operation: describeOperation(step),
     fault: isFault(step),
   }))
+}
+
+function withEnd(facts: Facts, step: Step, end: StormEnd): Facts {
+  if (facts.skipped) return { ...facts, skipped: end.explained(step, facts.skipped) }
+  const cutShortMs = end.cutShort(step, facts.witnessed[0], facts.mended)
+  return cutShortMs === undefined ? facts : { ...facts, cutShortMs }
 }
 
 function withEvent(

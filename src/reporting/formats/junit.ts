@@ -12,6 +12,7 @@ import { brokeElsewhere, casesOf, casesWords } from '../judged.ts'
 import { findWords, otherFinds } from '../other-finds.ts'
 import { printable, printableLine, shortened } from '../printable.ts'
 import type { RunResult } from '../result.ts'
+import { cutShortWords, type StepOutcome } from '../steps.ts'
 import { clock } from '../time-words.ts'
 import { unitNotes } from '../unit-notes.ts'
 import { unitsSummary } from '../units-summary.ts'
@@ -158,10 +159,13 @@ function trouble(result: RunResult, type: string, says: string, violation: Repor
 const steps = (result: RunResult): string =>
   [
     ...calendarWords(result),
-    ...chosenSteps(result, MOST_STEPS).map((step) =>
-      typeof step === 'number' ? gapWords(step) : `${step.number}. ${printableLine(step.words)}`,
-    ),
+    ...chosenSteps(result, MOST_STEPS).map((step) => (typeof step === 'number' ? gapWords(step) : stepLine(step))),
   ].join('\n')
+
+function stepLine(step: StepOutcome): string {
+  const early = cutShortWords(step)
+  return `${step.number}. ${printableLine(step.words)}${early === undefined ? '' : ` (mended ${early})`}`
+}
 
 const properties = (result: RunResult): Readonly<Record<string, string>> => ({
   verdict: result.judgement.verdict,

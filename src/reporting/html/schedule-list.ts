@@ -6,7 +6,7 @@ import { chosenSteps, gapWords, type Shown } from '../chosen-steps.ts'
 import { describeEvent } from '../event-words.ts'
 import { shortened } from '../printable.ts'
 import type { RunResult } from '../result.ts'
-import type { StepOutcome } from '../steps.ts'
+import { cutShortWords, type StepOutcome } from '../steps.ts'
 import { clock, count } from '../time-words.ts'
 import type { ReportedViolation } from '../violations.ts'
 import { type Child, el } from './element.ts'
@@ -38,7 +38,9 @@ const item = (step: Shown): VNode =>
     : el('li', { value: step.number }, step.words, el('div', { class: 'outcome' }, ...became(step)))
 
 /** `applied 00:12.000 · seen: m1 is off · mended 00:15.000 · seen: m1 answers` */
-function became({ applied, mended, skipped, witnessed, answered, fault }: StepOutcome): readonly Child[] {
+function became(outcome: StepOutcome): readonly Child[] {
+  const { applied, mended, skipped, witnessed, answered, fault } = outcome
+  const early = cutShortWords(outcome)
   const parts: Child[][] = []
   if (skipped) parts.push([word('unmet', 'skipped'), ` ${clock(skipped.at)}: ${skipped.why}`])
   if (applied) parts.push([`applied ${clock(applied.at)}`])
@@ -46,7 +48,7 @@ function became({ applied, mended, skipped, witnessed, answered, fault }: StepOu
   for (const { what, verdict, evidence } of witnessed) {
     if (what === 'begin') parts.push([word(verdict, verdict), ` ${shortened(evidence, LONGEST_WORDS)}`])
   }
-  if (mended) parts.push([`mended ${clock(mended.at)}`])
+  if (mended) parts.push([`mended ${clock(mended.at)}${early === undefined ? '' : `, ${early}`}`])
   else if (applied && fault) parts.push([word('unmet', 'not mended')])
   for (const { what, verdict, evidence } of witnessed) {
     if (what === 'end') parts.push([word(verdict, verdict), ` ${shortened(evidence, LONGEST_WORDS)}`])
