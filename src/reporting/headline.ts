@@ -1,6 +1,7 @@
 // The first line of every report: what happened, in plain words.
 
 import type { Wait } from '../invariants/verdict.ts'
+import { notAsExpected } from './not-as-expected.ts'
 import { nowhere } from './nowhere.ts'
 import { shortened } from './printable.ts'
 import type { RunResult } from './result.ts'
@@ -27,6 +28,11 @@ export const VERDICT_WORDS: Readonly<Record<RunResult['judgement']['verdict'], s
 export const VERDICT_SIGNS: typeof VERDICT_WORDS = { holds: '✔', violated: '✘', undecided: '?', 'harness-fault': '!' }
 
 export function headline(result: RunResult): string {
+  const inVain = result.judgement.verdict === 'harness-fault' ? [] : notAsExpected(result)
+  return [verdictWords(result), ...inVain.map((what) => `Expected ${what}.`)].join(' ')
+}
+
+function verdictWords(result: RunResult): string {
   switch (result.judgement.verdict) {
     case 'violated':
       return result.origin?.flaky ? `${violated(result)} ${FLAKY}` : violated(result)

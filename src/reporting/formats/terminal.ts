@@ -79,7 +79,7 @@ function broken(result: RunResult, colours: Colours): readonly string[] {
     const more = violation.events.length - shown.length + violation.missing
     const title = `  ${colours.red(VERDICT_SIGNS.violated)} ${colours.bold(violation.id)}  ${violation.promise}`
     // The headline has said it already.
-    const says = violation.says === headline(result) ? [] : [`    ${violation.says}`]
+    const says = headline(result).startsWith(violation.says) ? [] : [`    ${violation.says}`]
     return [title, ...says, ...lines, ...(more > 0 ? [`    and ${count(more, 'more event')}`] : [])]
   })
 }
