@@ -6,13 +6,14 @@ import { referencesIn } from '../schedule/kinds.ts'
 import { shortened } from './printable.ts'
 import type { RunResult } from './result.ts'
 import { stepOutcomes } from './steps.ts'
+import { unitsNamed, unusedApps } from './unused-apps.ts'
 
 const LONGEST = 240
 
 /** A sentence for each kind; none: every name led somewhere. */
 export function nowhere(result: RunResult): readonly string[] {
-  return [...refusedFiles(result), ...emptyGroups(result), ...unknownUnits(result)].map((says) =>
-    shortened(says, LONGEST),
+  return [...refusedFiles(result), ...emptyGroups(result), ...unknownUnits(result), ...appsOfNoUnit(result)].map(
+    (says) => shortened(says, LONGEST),
   )
 }
 
@@ -74,6 +75,13 @@ function namesOfNothing(result: RunResult): readonly string[] {
 function unknownUnits(result: RunResult): readonly string[] {
   const asked = namesOfNothing(result)
   return asked.length === 0 ? [] : [`There never was a unit ${listed([...new Set(asked)])}.`]
+}
+
+function appsOfNoUnit({ schedule }: RunResult): readonly string[] {
+  const keys = unusedApps(schedule.apps, unitsNamed(schedule))
+  return keys.length === 0
+    ? []
+    : [`No unit names ${listed(keys)}, which ${keys.length === 1 ? 'is' : 'are'} in “apps”.`]
 }
 
 const listed = (names: readonly string[]): string =>
