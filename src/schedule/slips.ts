@@ -2,6 +2,7 @@
 // would pass without having tried what was meant. What merely leads nowhere is no slip, and the run says so: a find that was made
 // small may name a group whose machines it could do without.
 
+import { OWN_CHANNEL } from '../actions/versions.ts'
 import { writtenIn } from '../machine/conf/written.ts'
 import { closestName } from '../runtime/meant.ts'
 import { groupsOf, type Topology } from '../machine/topology.ts'
@@ -9,16 +10,16 @@ import { CHANNEL_ORDER } from '../updates/rollout/catalogue.ts'
 import { referencesIn } from './kinds.ts'
 import type { Schedule, Step } from './schedule.ts'
 
+type Written = Pick<Schedule, 'topology' | 'steps'>
+
 /** Each with its place: `steps[0].group: no machine is in "ap", did you mean "app"?` */
-export function slipsIn({ topology, steps }: Pick<Schedule, 'topology' | 'steps'>): readonly string[] {
-  const offered = steps.flatMap((step) => (step.do === 'publish' || step.do === 'promote' ? [step.channel] : []))
-  const followed = [
-    ...topology.machines.flatMap(({ channel }) => channel ?? []),
-    ...steps.flatMap((step) => (step.do === 'configure' ? (step.channel ?? keyOf(step, 'GROUP')) : undefined) ?? []),
-  ]
+export function slipsIn({ topology, steps }: Written): readonly string[] {
+  const offered = offeredBy(steps)
+  const followed = [...deliveredWith(topology), ...steps.flatMap((step) => channelOf(step) ?? [])]
   const groups = [...groupsOf(topology), ...steps.flatMap((step) => keyOf(step, 'LOCKSMITHD_GROUP') ?? [])]
   return [
     ...(offered.length === 0 ? [] : channelSlips(topology, offered)),
+    ...configuredSlips({ topology, steps }, CHANNEL_ORDER),
     ...steps.flatMap((step, index) =>
       referencesIn(step).flatMap(({ field, to, name }) => {
         const at = `steps[${index}].${field}`
@@ -38,8 +39,37 @@ export const channelSlips = ({ machines }: Topology, offered: readonly string[])
     return channel === undefined ? [] : slip(at, 'nothing is ever offered on', channel, known)
   })
 
+/**
+ * Configured channels next to one of one's own. These may be meant: `canary-b` beside `canary-a`, in a find that could do without
+ * its release, or in a cluster worked by hand where that is yet to come.
+ */
+export const doubtfulChannels = (written: Written): readonly string[] =>
+  configuredSlips(written, offeredBy(written.steps))
+
+/** Steps that have a machine follow a channel on which nothing is offered, next to one of those that may be meant. */
+function configuredSlips({ topology, steps }: Written, meant: readonly string[]): readonly string[] {
+  const offered = offeredBy(steps)
+  if (offered.length === 0) return []
+  const known = new Set([...offered, ...CHANNEL_ORDER, ...deliveredWith(topology)])
+  return steps.flatMap((step, index) => {
+    const channel = channelOf(step)
+    if (channel === undefined || known.has(channel)) return []
+    const field = 'text' in step && step.text !== undefined ? 'text' : 'channel'
+    return slip(`steps[${index}].${field}`, 'nothing is ever offered on', channel, meant)
+  })
+}
+
+const offeredBy = (steps: readonly Step[]): readonly string[] =>
+  steps.flatMap((step) => (step.do === 'publish' || step.do === 'promote' ? [step.channel] : []))
+
+const deliveredWith = ({ machines }: Topology): readonly string[] => machines.flatMap(({ channel }) => channel ?? [])
+
+const channelOf = (step: Step): string | undefined =>
+  step.do === 'configure' ? (step.channel ?? keyOf(step, 'GROUP')) : undefined
+
 function slip(at: string, why: string, name: string, known: readonly string[]): readonly string[] {
-  const better = known.includes(name) ? undefined : closestName(name, known)
+  // a hunt draws that channel on any cluster, however like it the cluster's own are
+  const better = name === OWN_CHANNEL || known.includes(name) ? undefined : closestName(name, known)
   return better === undefined ? [] : [`${at}: ${why} "${name}", did you mean "${better}"?`]
 }
 
