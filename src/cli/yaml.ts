@@ -7,6 +7,13 @@ import { UsageError } from './exit.ts'
 export const isYaml = (file: string): boolean => /\.ya?ml$/i.test(file)
 
 /**
+ * Where the name does not tell, as that of a pipe, it goes by how the text begins: with a comment, a document's start or a key
+ * without quotes. All else is JSON, however broken.
+ */
+export const holdsYaml = (file: string, text: string): boolean =>
+  isYaml(file) || (!/\.json$/i.test(file) && /^\s*(?:#|---|%YAML|[\w$-]+[ \t]*:)/.test(text))
+
+/**
  * The same as JSON. Times of day and versions stay the text that they are: YAML 1.2 takes neither `04:00` nor `1.1.0` for a number.
  * @throws UsageError with the line
  */

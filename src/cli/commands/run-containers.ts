@@ -17,7 +17,7 @@ import { readText } from '../read-text.ts'
 import { runId } from '../results.ts'
 import { progress } from '../progress.ts'
 import { paint, print } from '../terminal.ts'
-import { isYaml, jsonOf } from '../yaml.ts'
+import { holdsYaml, jsonOf } from '../yaml.ts'
 
 export interface RunContainersOptions extends ContainerFlags {
   readonly seed?: number
@@ -34,11 +34,13 @@ export async function runContainersCommand(
   command: Command | undefined,
 ): Promise<ExitCode> {
   refuseStrangers(command)
-  const schedule =
-    file === undefined
-      ? faultScheduleOf(CALM)
-      : await toldPlainly(file, () => parseFaultSchedule(isYaml(file) ? jsonOf(readText(file)) : readText(file)))
+  const schedule = file === undefined ? faultScheduleOf(CALM) : await toldPlainly(file, () => scheduleIn(file))
   return EXIT[await play(schedule, options)]
+}
+
+function scheduleIn(file: string): FaultSchedule {
+  const text = readText(file)
+  return parseFaultSchedule(holdsYaml(file, text) ? jsonOf(text) : text)
 }
 
 /** @param file the result of a run or a hunt on services */
