@@ -2,7 +2,7 @@
 // was expected.
 
 import { dirname, join } from 'node:path'
-import { type History, type HistoryHeader, HistoryInvalid, readLines } from '../history/codec.ts'
+import { type HistoryHeader, HistoryInvalid, type ReadHistory, readLines } from '../history/codec.ts'
 import { parseResult, ResultInvalid } from '../reporting/result-codec.ts'
 import { printableLine } from '../reporting/printable.ts'
 import type { RunResult } from '../reporting/result.ts'
@@ -17,18 +17,19 @@ import { inRun, runAt } from './run-files.ts'
 import { scheduleAt } from './scenarios.ts'
 import { withFiles } from './schedule-files.ts'
 import { paint, warn } from './terminal.ts'
-import { isYaml, jsonOf } from './yaml.ts'
+import { holdsYaml, jsonOf } from './yaml.ts'
 
 /** A schedule with the texts of the files that it names. */
-export async function readSchedule(file: string): Promise<Schedule> {
-  const schedule = await readSetting(file)
-  return parsed(file, () => withFiles(schedule, dirname(scheduleAt(file)), readText))
-}
+export const readSchedule = async (file: string): Promise<Schedule> => withItsFiles(file, await readSetting(file))
+
+/** The same of one that has been read: a pipe can be read only once. */
+export const withItsFiles = (file: string, schedule: Schedule): Schedule =>
+  parsed(file, () => withFiles(schedule, dirname(scheduleAt(file)), readText))
 
 /** A schedule of which only the cluster is wanted: the files that its steps name need not be there. */
 export const readSetting = (file: string): Promise<Schedule> =>
   readAs(scheduleAt(file), (text) => {
-    if (isYaml(file)) return parseSchedule(jsonOf(text))
+    if (holdsYaml(file, text)) return parseSchedule(jsonOf(text))
     const schedule = parseSchedule(text)
     const twice = fieldTwice(text)
     if (twice !== undefined) warn(`${paint.yellow('left out')} ${printableLine(`${file}: ${twice}`)}`)
@@ -47,7 +48,7 @@ export const readHeader = (file: string): HistoryHeader => {
   return parsed(file, () => readLines([first], { partial: true })).header
 }
 
-type WithSchedule = History & { readonly schedule: Schedule }
+type WithSchedule = ReadHistory & { readonly schedule: Schedule }
 
 async function historyOf(file: string, how: Parameters<typeof readLines>[1]): Promise<WithSchedule> {
   await ownPromises()

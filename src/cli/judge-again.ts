@@ -1,11 +1,12 @@
 // Judges a stored history with this version's judge.
 
 import { judge, type OwnPromises } from '../harness/judge.ts'
-import type { History } from '../history/codec.ts'
+import type { ReadHistory } from '../history/codec.ts'
 import { terminalFormat } from '../reporting/formats/terminal.ts'
 import { escapedInJson } from '../reporting/printable.ts'
 import type { RunResult } from '../reporting/result.ts'
 import type { Schedule } from '../schedule/schedule.ts'
+import { cutShort } from './cut-short.ts'
 import { exitOf, type ExitCode } from './exit.ts'
 import { readHistory } from './files.ts'
 import { inRun, runAt } from './run-files.ts'
@@ -13,14 +14,17 @@ import { ownPromises } from './own-promises.ts'
 import { resultOf } from './results.ts'
 import { refuseWithoutItsPromises, restOfHunt } from './stored-head.ts'
 import { colour, paint, print, warn } from './terminal.ts'
+import { warnOfUnexpected } from './unexpected.ts'
 
 /** @param path a history, or a run's directory */
 export async function judgeAgain(path: string, options: { readonly json?: boolean }): Promise<ExitCode> {
   const own = await ownPromises()
   refuseWithoutItsPromises(inRun(path, 'result.json'), own)
   const result = judged(path, await readHistory(inRun(path, 'history.jsonl')), own)
-  if (options.json === true) print(escapedInJson(JSON.stringify(result.judgement, null, 2)))
-  else print(terminalFormat.render(result, { colour }).trimEnd())
+  if (options.json === true) {
+    print(escapedInJson(JSON.stringify(result.judgement, null, 2)))
+    warnOfUnexpected(result)
+  } else print(terminalFormat.render(result, { colour }).trimEnd())
   for (const line of restOfHunt(runAt(path))) warn(`${paint.yellow('hunt')}     ${line}`)
   return exitOf(result.judgement.verdict)
 }
@@ -28,12 +32,13 @@ export async function judgeAgain(path: string, options: { readonly json?: boolea
 /** The result of a history that was read from a file, judged anew. @param path what the file was called by */
 export function judged(
   path: string,
-  { events, header, schedule }: History & { readonly schedule: Schedule },
+  { events, header, schedule, cutAtLine }: ReadHistory & { readonly schedule: Schedule },
   own: OwnPromises,
 ): RunResult {
   const recording = { events, endedAt: events.at(-1)?.at ?? 0, details: {} }
+  const judgement = judge(schedule, events, own)
   return resultOf(
-    { schedule, recording, judgement: judge(schedule, events, own) },
+    { schedule, recording, judgement: cutAtLine === undefined ? judgement : cutShort(judgement, cutAtLine) },
     { ...header, called: path, directory: path, startedAt: new Date(), wallMs: 0 },
   )
 }

@@ -7,13 +7,15 @@ import { TOPOLOGIES } from '../machine/topologies.ts'
 import { hasFleet, strategyOf, type Topology } from '../machine/topology.ts'
 import { REALISTIC } from '../machine/tuning.ts'
 import { hasHours, spansOf, startOf } from '../machine/window.ts'
+import { printableLine } from '../reporting/printable.ts'
 import { count } from '../reporting/time-words.ts'
 import type { Pace } from '../schedule/arbitrary.ts'
 import { type Limits, limitsIn, policiesIn } from '../schedule/own-policy.ts'
 import { pacedFor } from '../schedule/own-times.ts'
 import { unitsBrought } from '../schedule/with-units.ts'
+import { misspeltApps, passedOverIn } from './doubts.ts'
 import { UsageError } from './exit.ts'
-import { readSchedule, readSetting } from './files.ts'
+import { readSetting, withItsFiles } from './files.ts'
 
 /** What to write where units have no machine. */
 export const WITH_FLEET = 'expected a group with "units: {}", or in a schedule a machine with "fleet"'
@@ -50,9 +52,10 @@ export async function takenApart(text: string): Promise<TakenApart> {
     const known = Object.keys(TOPOLOGIES).join(', ')
     throw new UsageError(`there is no topology "${text}", expected one of ${known}, or the path of a schedule`)
   }
-  const { topology, tuning, startsAt, apps, steps } = await readSetting(text)
+  const schedule = await readSetting(text)
+  const { topology, tuning, startsAt, apps, steps } = schedule
   const brings = steps.some((step) => 'file' in step)
-  const units = brings && hasFleet(topology) ? unitsBrought(await readSchedule(text)) : {}
+  const units = brings && hasFleet(topology) ? unitsBrought(withItsFiles(text, schedule)) : {}
   const limits = limitsIn(steps)
   const cluster = { topology, tuning, startsAt, apps, ...(Object.keys(limits).length > 0 && { limits }), ...units }
   const policies = policiesIn(steps)
@@ -99,7 +102,12 @@ export function neverOpen(own: OwnCluster): readonly string[] {
 }
 
 /** What a cluster's file says, or leaves unsaid, and likely does not mean: a line each. */
-export function remarksOn({ topology: { machines }, limits = {} }: OwnCluster): readonly string[] {
+export function remarksOn({
+  topology: { machines },
+  limits = {},
+  apps,
+  unitFiles = [],
+}: OwnCluster): readonly string[] {
   const { free = [], locked = [] } = Object.groupBy(
     machines.filter(({ strategy }) => strategy !== 'off'),
     (spec) => (strategyOf(spec) === 'reboot' ? 'free' : 'locked'),
@@ -114,5 +122,6 @@ export function remarksOn({ topology: { machines }, limits = {} }: OwnCluster): 
   const withUnits = [...new Set(locked.flatMap(({ group, fleet }) => (fleet ? group : [])))]
   const atOnce = withUnits.reduce((sum, group) => sum + (limits[group] ?? 1), 0)
   const apart = `units run in ${withUnits.length} groups with a lock each, so ${atOnce} instances of one may be down at once, and no promise breaks`
-  return [...inVain, ...(withUnits.length > 1 ? [apart] : [])]
+  const doubts = [...passedOverIn(unitFiles), ...misspeltApps(apps, unitFiles)].map((doubt) => printableLine(doubt))
+  return [...inVain, ...(withUnits.length > 1 ? [apart] : []), ...doubts]
 }

@@ -45,7 +45,8 @@ describe('histories as text', () => {
     for (let length = lines[0]!.length; length <= text.length; length++) {
       const whole = text.slice(0, length + 1).split('\n').length - 2
       const read = readLines(text.slice(0, length).split('\n'), { partial: true })
-      expect(read).toEqual({ header, events: events.slice(0, Math.max(0, whole)) })
+      const cutAtLine = length < text.length - 1 ? text.slice(0, length).trimEnd().split('\n').length : undefined
+      expect(read).toEqual({ header, events: events.slice(0, Math.max(0, whole)), cutAtLine })
     }
   })
 

@@ -24,6 +24,11 @@ export interface History {
   readonly events: readonly Event[]
 }
 
+export interface ReadHistory extends History {
+  /** The last line that there is, of one that lacks its end. */
+  readonly cutAtLine?: number
+}
+
 /** The text is not a whole history of this version. The message says where and what was expected. */
 export class HistoryInvalid extends Error {
   readonly code = 'HISTORY_INVALID'
@@ -59,7 +64,7 @@ export const parseHistory = (text: string): History => readLines(text.split('\n'
  * @param derivedIds keeps no ids, which takes less memory; each event has its id nevertheless, as its last field
  * @throws HistoryInvalid
  */
-export function readLines(lines: Iterable<string>, { partial = false, derivedIds = false } = {}): History {
+export function readLines(lines: Iterable<string>, { partial = false, derivedIds = false } = {}): ReadHistory {
   let header: HistoryHeader | undefined
   let ended: number | undefined
   let number = 0
@@ -85,7 +90,7 @@ export function readLines(lines: Iterable<string>, { partial = false, derivedIds
   if (ended !== undefined && events.length !== ended) {
     throw new HistoryInvalid(`line ${number}: expected ${ended} events, found ${events.length}`)
   }
-  return { header, events }
+  return ended === undefined ? { header, events, cutAtLine: number } : { header, events }
 }
 
 const HEADER = 'the header of a seatrial history, version 1'

@@ -11,7 +11,8 @@ import { show } from '../show.ts'
 import { refuseWithoutItsPromises, restOfHunt } from '../stored-head.ts'
 import { platformBeside, platformOf, readRun } from '../stored-run.ts'
 import { paint, print, warn } from '../terminal.ts'
-import { runCommand, runSchedule, type RunOptions } from './run.ts'
+import { warnOfUnexpected } from '../unexpected.ts'
+import { runFile, runSchedule, type RunOptions } from './run.ts'
 
 export type ReplayOptions = Partial<RunOptions>
 
@@ -30,12 +31,16 @@ export async function replayCommand(given: string, options: ReplayOptions): Prom
   const about = before ?? (await platformBeside(path))
   const platform = options.platform ?? (about && (await platformOf(path, about)))
   const on = platform === undefined ? {} : { platform }
-  if (!before) return runCommand(isDirectory ? join(path, 'schedule.json') : path, { world: 'sim', ...options, ...on })
+  if (!before) {
+    const file = isDirectory ? join(path, 'schedule.json') : path
+    return runFile(file, { world: 'sim', ...options, ...on }, { isStored: true })
+  }
   const world = options.world ?? before.world
   const rest = restOfHunt(runAt(path)) // before the run, which may be written there
   const { result, written } = await runSchedule(before.schedule, before.id ?? path, { ...options, ...on, world })
   const code = show(result, written, options.json === true)
-  if (options.json !== true) print(`${paint.dim('replay')}   ${compare(before, result, statOf(beside) !== undefined)}`)
+  if (options.json === true) warnOfUnexpected(result)
+  else print(`${paint.dim('replay')}   ${compare(before, result, statOf(beside) !== undefined)}`)
   for (const line of whyNotAgain(before, result, dirname(written.report))) warn(`${paint.yellow('mind')}     ${line}`)
   for (const line of rest) warn(`${paint.yellow('hunt')}     ${line}`)
   return code

@@ -2,12 +2,12 @@
 
 import { join } from 'node:path'
 import type { Command } from 'commander'
-import { goalsMissed, violatedBy } from '../../harness/judge.ts'
-import type { RunResult } from '../../reporting/result.ts'
+import { printableLine } from '../../reporting/printable.ts'
 import type { Schedule } from '../../schedule/schedule.ts'
 import { withUnits } from '../../schedule/with-units.ts'
 import { PlatformUnfit } from '../../worlds/platform-unfit.ts'
 import { type ContainerFlags, refuseWithoutCompose } from '../containers/flags.ts'
+import { doubtsAbout } from '../doubts.ts'
 import { type ExitCode, UsageError } from '../exit.ts'
 import { readSchedule } from '../files.ts'
 import { keepTrialsYoung } from '../heap.ts'
@@ -22,6 +22,7 @@ import { promiseLacking } from '../stored-head.ts'
 import { progress } from '../progress.ts'
 import { paint, warn } from '../terminal.ts'
 import { WITH_FLEET } from '../topologies.ts'
+import { warnOfUnexpected } from '../unexpected.ts'
 import { readUnits } from '../units-folder.ts'
 import type { WorldName } from '../worlds.ts'
 
@@ -39,26 +40,30 @@ export async function runCommand(file: string | undefined, options: RunOptions, 
   if (options.compose) return (await import('./run-containers.ts')).runContainersCommand(file, options, command)
   refuseWithoutCompose(options)
   if (file === undefined) throw new UsageError('expected a schedule, or --compose with services of your own')
+  return runFile(file, options, { isStored: false })
+}
+
+/** @param isStored it is taken as it is, without a look for slips */
+export async function runFile(
+  file: string,
+  options: RunOptions,
+  { isStored }: { readonly isStored: boolean },
+): Promise<ExitCode> {
   const read = await readSchedule(file)
   const schedule = options.units === undefined ? read : withUnits(read, readUnits(options.units))
   if (schedule === undefined) throw new UsageError(`${file}: no machine runs units, ${WITH_FLEET}`)
-  refuseTypos(file, schedule)
+  if (!isStored) {
+    refuseTypos(file, schedule)
+    for (const doubt of doubtsAbout(read, schedule))
+      warn(`${paint.yellow('mind')}     ${printableLine(`${file}: ${doubt}`)}`)
+  }
   const seeded = options.seed === undefined ? schedule : { ...schedule, seed: options.seed }
   const lacking = promiseLacking(join(runAt(file), 'result.json'), await ownPromises())
   const { result, written } = await runSchedule(seeded, file, options)
   const code = show(result, written, options.json === true)
-  for (const what of notAsExpected(result)) warn(`${paint.yellow('expected')} ${what}`)
+  warnOfUnexpected(result)
   if (lacking !== undefined) warn(`${paint.yellow('mind')}     ${lacking}`)
   return code
-}
-
-/** A schedule that is kept for a situation may no longer get there. The exit code stays that of the verdict. */
-function notAsExpected(result: RunResult): readonly string[] {
-  const kept = (result.schedule.expect?.violated ?? []).filter((id) => !violatedBy(result.judgement).includes(id))
-  return [
-    ...kept.map((id) => `${id} to break, and it did not`),
-    ...goalsMissed(result).map((id) => `${id} to be met, and it was not`),
-  ]
 }
 
 /** Runs a schedule once, and keeps the run. @param called what to call it, where it has no name itself */

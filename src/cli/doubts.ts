@@ -1,0 +1,44 @@
+// What a person wrote and may not have meant is warned of, and run all the same: fleet takes such a unit, and a find that was made
+// small keeps names of what it could do without.
+
+import { doubtsOf } from '../fleet/ctl/check.ts'
+import { UnitFileInvalid } from '../fleet/unit-file/parse.ts'
+import { parseTypedUnitFile } from '../fleet/unit-file/typed.ts'
+import { type NamedUnit, namesIn, unitsNamed, unusedApps } from '../reporting/unused-apps.ts'
+import { closestName } from '../runtime/meant.ts'
+import type { Schedule } from '../schedule/schedule.ts'
+import { doubtfulChannels } from '../schedule/slips.ts'
+
+/**
+ * A line each, with its place in the file.
+ * @param played the same with the files of `--units`, of which all has been said when they were read
+ */
+export function doubtsAbout(written: Schedule, played: Schedule): readonly string[] {
+  const kept = new Set(played.steps)
+  const files = written.steps.flatMap((step, index) =>
+    'file' in step && kept.has(step) ? { name: `steps[${index}].file`, text: step.file } : [],
+  )
+  return [...passedOverIn(files), ...misspeltApps(played.apps, unitsNamed(played)), ...doubtfulChannels(written)]
+}
+
+/** What fleet passes over in unit files. Instances share a text, which is spoken of once. */
+export function passedOverIn(units: readonly NamedUnit[]): readonly string[] {
+  return [...Map.groupBy(units, ({ text }) => text)].flatMap(([text, [first]]) => {
+    try {
+      const doubts = text === undefined ? [] : doubtsOf(parseTypedUnitFile(text))
+      return doubts.map((doubt) => `${first?.name}: ${doubt.text}`)
+    } catch (error) {
+      if (error instanceof UnitFileInvalid) return [] // its step fails, and says why
+      throw error
+    }
+  })
+}
+
+/** Keys that no unit can mean, next to a name that one has and of which nothing is said. */
+export function misspeltApps(apps: Schedule['apps'] = {}, units: readonly NamedUnit[]): readonly string[] {
+  const others = [...namesIn(units)].filter((name) => !Object.hasOwn(apps, name))
+  return unusedApps(apps, units).flatMap((key) => {
+    const better = closestName(key, others)
+    return better === undefined ? [] : `apps: no unit names "${key}", did you mean "${better}"?`
+  })
+}
