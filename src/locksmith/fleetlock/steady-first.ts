@@ -4,6 +4,7 @@
 import { Mailbox } from '../../runtime/mailbox.ts'
 import { cancel, join, type Program, receive, spawn } from '../../runtime/operation.ts'
 import type { Task } from '../../runtime/task.ts'
+import { answerUnlessHeldBack } from './held-back.ts'
 import { type FleetLockReply, type FleetLockRequest, parseRequest } from './protocol.ts'
 import { answer as ours } from './server.ts'
 
@@ -14,7 +15,7 @@ export type Answering = (request: FleetLockRequest) => Program<FleetLockReply>
  * steady-states. Those of another platform come as they do: in what order it works is on trial too.
  */
 export const inItsOrder = (subject: typeof ours, answer: Answering): Answering =>
-  subject === ours ? steadyFirst(answer) : answer
+  subject === ours || subject === answerUnlessHeldBack ? steadyFirst(answer) : answer
 
 function steadyFirst(answer: Answering): Answering {
   /** A task for each steady-state that does nothing but end with it, also where that is dropped with its connection. */
