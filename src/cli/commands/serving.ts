@@ -2,11 +2,13 @@
 // until they are interrupted.
 
 import { randomInt } from 'node:crypto'
+import { once } from 'node:events'
 import { setTimeout as pause } from 'node:timers/promises'
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import type { Port } from '../../runtime/host.ts'
 import type { Kernel } from '../../runtime/kernel.ts'
 import { liveRunner } from '../../runtime/live.ts'
+import { fail } from '../../runtime/operation.ts'
 import { STORE_PORT } from '../../store/contract.ts'
 import type { HttpOptions } from '../../worlds/docker/http/program-server.ts'
 import { EXIT, type ExitCode, UsageError, stackOf } from '../exit.ts'
@@ -51,7 +53,7 @@ export interface Serving<Server extends Served> {
   /** What to say of it besides its address. */
   readonly lines: (server: Server) => readonly string[]
   /**
-   * Asked before it serves, and again every second while etcd does not answer.
+   * Asked before it serves, and again every second. While etcd could not be asked, it is out of reach for requests too.
    * @returns why etcd could not be asked
    * @throws UsageError where it must not serve
    */
@@ -73,7 +75,7 @@ export async function serve<Server extends Served>(
     let unasked = await admit?.(run)
     await using server = await open({
       kernel,
-      store,
+      store: (request, reply) => (unasked === undefined ? store(request, reply) : reply.answer(fail(unasked))),
       listen: options.listen,
       seed: randomInt(2 ** 32),
       onCrash,
@@ -83,12 +85,14 @@ export async function serve<Server extends Served>(
     print(`${what} at ${server.url}, on ${endpoints.join(', ')}`)
     for (const line of lines(server)) print(`  ${line}`)
     const { signal } = interrupt
-    const ended = new Promise((resolve) => signal.addEventListener('abort', resolve, { once: true }))
+    const ended = once(signal, 'abort')
     void begun?.(run).catch(onCrash)
-    if (unasked !== undefined) warn(`etcd does not answer (${unasked}): nothing is offered until it does`)
-    while (unasked !== undefined && !signal.aborted) {
-      await Promise.race([ended, pause(ASK_AGAIN_MS, undefined, { ref: false })])
-      if (!signal.aborted) unasked = await admit?.(run)
+    let wasAsked = true
+    while (admit !== undefined && !signal.aborted) {
+      if (wasAsked && unasked !== undefined) warn(`etcd does not answer (${unasked}): nothing is offered until it does`)
+      wasAsked = unasked === undefined
+      await pause(ASK_AGAIN_MS, undefined, { signal }).catch(() => {}) // an interrupt ends the pause
+      if (!signal.aborted) unasked = await admit(run)
     }
     if (!signal.aborted) await ended
     return EXIT.holds

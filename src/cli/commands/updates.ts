@@ -3,7 +3,7 @@
 
 import { type Command, InvalidArgumentError } from 'commander'
 import { isWebUrl } from '../../updates/rollout/package.ts'
-import { claimStore } from '../../updates/server/application.ts'
+import { ClaimingService } from '../../updates/server/application.ts'
 import { APPLICATION_KEY } from '../../updates/server/keys.ts'
 import type { UpdateService } from '../../updates/server/service.ts'
 import type { HttpOptions } from '../../worlds/docker/http/program-server.ts'
@@ -50,10 +50,11 @@ export async function updatesCommand(options: UpdatesOptions): Promise<ExitCode>
   const { app: appId, codebase } = options
   const access = adminAccessOf(options, options.listen)
   const { openUpdateService } = await import('../../updates/server/service.ts')
-  const service = openUpdateService({ appId, codebase, name: 'seatrial', startsAt: Date.now() })
+  const config = { appId, codebase, name: 'seatrial', startsAt: Date.now() }
+  const service = new ClaimingService(appId, () => openUpdateService(config))
   return serve(options, {
     what: 'Updates',
-    admit: (run) => admit(run, appId),
+    admit: (run) => admit(run, service, appId),
     open: (http) => open(http, service, access),
     lines: ({ adminUrl }) => [
       `application ${appId}`,
@@ -62,12 +63,12 @@ export async function updatesCommand(options: UpdatesOptions): Promise<ExitCode>
   })
 }
 
-async function admit(run: Run, appId: string): Promise<string | undefined> {
-  const claim = await run(claimStore(appId))
+async function admit(run: Run, service: ClaimingService, appId: string): Promise<string | undefined> {
+  const claim = await run(service.claim())
   if (claim.kind !== 'taken') return claim.kind === 'unsure' ? claim.why : undefined
   throw new UsageError(
     `--app ${appId}: this etcd has the releases of ${claim.by}, expected an etcd for each application ` +
-      `(to give that one another name: etcdctl del ${APPLICATION_KEY})`,
+      `(to give that one another name: stop its servers, then etcdctl del ${APPLICATION_KEY})`,
   )
 }
 
