@@ -78,6 +78,10 @@ describe('fleetctl over HTTP', () => {
     expect(await ctl('--request-timeout', '0.05', 'list-units')).toEqual({ exit: 1, out: '', err: late })
   })
 
+  test('a time that is no whole number of milliseconds will do', async () => {
+    expect(await ctl('--request-timeout', '16.1', 'list-units')).toMatchObject({ exit: 0, err: '' })
+  })
+
   test('nor one that is no fleet', async () => {
     served.text = '<html>'
     const strange = `${endpoint} does not answer as fleet does: its answer is not JSON\n`

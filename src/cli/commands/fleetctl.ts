@@ -97,7 +97,10 @@ function addVerb(command: Command, verb: Verb, ending: Ending, terminal: Fleetct
       const noBlock = block === false || blockAttempts < 0
       const shown = { full: full === true, noLegend: legend === false, fields }
       const options = { replace: replace === true, noBlock, attempts: Math.max(0, blockAttempts), ...shown }
-      return fleetctl({ verb, given: added.args, options, endpoint, requestTimeoutMs: requestTimeout * 1000 }, terminal)
+      return fleetctl(
+        { verb, given: added.args, options, endpoint, requestTimeoutMs: Math.ceil(requestTimeout * 1000) },
+        terminal,
+      )
     }),
   )
 }

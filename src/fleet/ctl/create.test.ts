@@ -48,6 +48,15 @@ describe('lazy creation', () => {
     expect(values).toEqual(['1', '2', '3'])
   })
 
+  test('that a new instance is not made of the template beside it is told, and --replace makes it of that', () => {
+    const ctl = bench({ 'hello@.service': '[A]\na=new\n' })
+    ctl.fleet.put('hello@.service', '[A]\na=old\n')
+    expect(ctl.run('submit', ['hello@1'])).toBe(0)
+    expect(ctl.errors).toEqual([expect.stringMatching(/^WARNING: Unit hello@.service in registry differs from local/)])
+    expect(ctl.run('submit', ['hello@2'], { replace: true })).toBe(0)
+    expect([1, 2].map((i) => ctl.fleet.units.get(`hello@${i}.service`)?.options[0]?.value)).toEqual(['old', 'new'])
+  })
+
   test('the first argument that names nothing ends it', () => {
     const ctl = bench()
     expect(ctl.run('start', ['units/hello', 'nothing', 'units/hello@1'])).toBe(1)

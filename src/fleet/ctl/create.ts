@@ -41,7 +41,9 @@ export function* lazyCreate(
     const unit = unitNameOf(argument)
     if (units.has(unit)) continue
     const found = yield* getUnit(terminal.api, unit)
-    const step = found ? existing(terminal, argument, found, creating) : yield* missing(terminal, argument, unit)
+    const step = found
+      ? existing(terminal, argument, found, creating)
+      : yield* missing(terminal, argument, unit, creating)
     if (step.kind === 'skip') continue
     units.add(unit)
     if (step.kind === 'keep') continue
@@ -80,12 +82,16 @@ function existing(terminal: Terminal, argument: string, found: RemoteUnit, { rep
   return { kind: 'keep' }
 }
 
-function* missing(terminal: Terminal, argument: string, unit: UnitName): Program<Step> {
+function* missing(terminal: Terminal, argument: string, unit: UnitName, { replace }: Creating): Program<Step> {
   const local = localFile(terminal, argument, unit)
   if (local) return { kind: 'put', options: local.options }
   const template = templateOf(unit)
   const stored = template === undefined ? undefined : yield* getUnit(terminal.api, template)
-  const options = stored?.options ?? localTemplate(terminal, argument, unit)?.options
+  const beside = localTemplate(terminal, argument, unit)
+  if (stored && beside && !replace && hashOf(stored.options) !== hashOf(beside.options)) {
+    terminal.err(differs(stored.name, beside))
+  }
+  const options = (replace ? (beside ?? stored) : (stored ?? beside))?.options
   if (options) return { kind: 'put', options }
   throw new CtlFailed(`unable to find Unit(${unit}) in Registry or on filesystem`)
 }
