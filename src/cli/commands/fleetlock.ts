@@ -5,6 +5,7 @@ import { type Command, InvalidArgumentError, Option } from 'commander'
 import type { AirlockRule } from '../../locksmith/fleetlock/airlock.ts'
 import { isGroupName } from '../../locksmith/fleetlock/protocol.ts'
 import type { FleetLockConfig, FleetLockGroup } from '../../locksmith/fleetlock/server.ts'
+import { ZINCATI_GROUP } from '../../locksmith/lock-beside.ts'
 import { EXIT, type ExitCode, UsageError } from '../exit.ts'
 import { oneCheck } from '../run-check.ts'
 import { print, warn } from '../terminal.ts'
@@ -14,8 +15,8 @@ import { storeFlag } from './lock-store.ts'
 import type { Run } from './operator-runner.ts'
 import { ENVIRONMENT, onEtcd, serve, type ServingOptions, servingOptions } from './serving.ts'
 
-/** Zincati's machines are of this group where nothing else is configured. As with airlock it is always served. */
-const DEFAULT_GROUP: FleetLockGroup = { name: 'default', slots: 1 }
+/** As with airlock it is always served. */
+const DEFAULT_GROUP: FleetLockGroup = { name: ZINCATI_GROUP, slots: 1 }
 
 interface FleetLockOptions extends ServingOptions {
   readonly group?: readonly FleetLockGroup[]
@@ -47,6 +48,7 @@ export const fleetlockOptions = (command: Command): Command =>
       'after',
       `
 The slots are written where a group is new. Later: seatrial locksmithctl --group <name> set-max <slots>
+Locksmith's machines share the lock of a group that they name: for default, LOCKSMITHD_GROUP=default.
 Also there: GET /metrics for Prometheus, and GET /-/healthy.
 
 --airlock refuse      leaves airlock's groups alone, and refuses their machines. An airlock that comes later is shut out

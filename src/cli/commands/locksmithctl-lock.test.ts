@@ -1,4 +1,5 @@
 import { describe, expect, test } from '@jest/globals'
+import { airlockKey, encodeAirlock, SHUT } from '../../locksmith/fleetlock/airlock-document.ts'
 import { LocksmithctlBench, ME } from './locksmithctl-fixture.ts'
 
 describe('locksmithctl status', () => {
@@ -118,5 +119,26 @@ describe('locksmithctl set-max', () => {
     expect(await ctl.run('set-max', '3')).toBe(1)
     expect(ctl.printed).toEqual([])
     expect(ctl.errors).toEqual(['Error setting value: no answer in time (it may have happened: see the status)'])
+  })
+})
+
+describe('another lock that may be meant', () => {
+  test('is that of zincati, for the group without a name', async () => {
+    const ctl = new LocksmithctlBench()
+    await ctl.run('set-max', '0')
+    ctl.hold(['z1'], 1, 'default')
+    await ctl.run('status', undefined, { group: 'default' })
+    expect(ctl.errors).toEqual([])
+    expect(await ctl.run('set-max', '0')).toBe(0)
+    expect(ctl.errors).toEqual(["Note: zincati's machines have a lock of their own: --group default"])
+  })
+
+  test('is that of airlock, unless it is shut', async () => {
+    const ctl = new LocksmithctlBench()
+    for (const value of [SHUT, encodeAirlock({ max: 1, holders: ['z1'] })]) {
+      ctl.mvcc.apply({ kind: 'put', key: airlockKey('app'), value })
+      expect(await ctl.run('status', undefined, { group: 'app' })).toBe(0)
+    }
+    expect(ctl.errors).toEqual([expect.stringMatching(/^Note: airlock has a lock of its own for app/)])
   })
 })

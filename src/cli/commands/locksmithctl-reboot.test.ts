@@ -82,6 +82,12 @@ describe('locksmithctl send-need-reboot', () => {
     expect(ctl.printed).toEqual(['will reboot'])
   })
 
+  test('an address that is no URL is wrong usage', async () => {
+    const ctl = new LocksmithctlBench()
+    expect(await ctl.run('send-need-reboot', undefined, { control: '127.0.0.1:7070' })).toBe(2)
+    expect([ctl.told, ctl.errors]).toEqual([[], [expect.stringContaining('http://')]])
+  })
+
   test('needs to know where', async () => {
     const ctl = new LocksmithctlBench()
     expect(await ctl.run('send-need-reboot')).toBe(2)

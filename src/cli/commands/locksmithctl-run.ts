@@ -3,6 +3,7 @@
 // Whoever may write the store may call a machine anything, so what is shown of it is made printable.
 
 import { type CtlAnswer, ctlLock, ctlSetMax, ctlStatus, ctlUnlock } from '../../locksmith/ctl.ts'
+import { lockBeside } from '../../locksmith/lock-beside.ts'
 import { semaphoreKey } from '../../locksmith/semaphore.ts'
 import { askReboot } from '../../machine/control.ts'
 import { printableLine } from '../../reporting/printable.ts'
@@ -118,6 +119,8 @@ async function sendNeedReboot(args: CtlArguments, dependencies: CtlDependencies)
     dependencies.err('send-need-reboot needs --control <url>: where the machine serves its control')
     return CTL_EXIT.usage
   }
+  if (!/^https?:$/.test(URL.parse(control)?.protocol ?? ''))
+    return wrong(dependencies, '--control: expected a URL that begins with http:// or https://')
   using runner = liveRunner(Date.now())
   await using wire = await dependencies.openWire(runner.kernel, control)
   const told = await operatorRunner(runner.kernel, { [WIRE_PORT]: wire.port }, () => {})(askReboot(control, timeoutMs))
@@ -158,6 +161,8 @@ async function atStore(
     return fail(dependencies, mayHaveHappened ? `${answer.error} (it may have happened: see the status)` : answer.error)
   }
   for (const line of answer.lines) dependencies.out(printableLine(line))
+  const beside = args.command === 'reboot' ? undefined : await run(lockBeside(group))
+  if (beside !== undefined) dependencies.err(printableLine(`Note: ${beside}`))
   return CTL_EXIT.ok
 }
 
