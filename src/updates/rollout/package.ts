@@ -69,7 +69,7 @@ function fileProblem({ name, size, sha1, sha256 }: PackageFile): string | undefi
 
 /**
  * What was published, with what the same release says when it is published again: another place, a package more. Undefined:
- * it has other bytes, and a version's bytes never change.
+ * it has other bytes, and a version's bytes never change. So no package and no hash is forgotten: it could come back as another.
  */
 export function republished(before: Package, again: Package): Package | undefined {
   const same = (a: string | undefined, b: string | undefined): boolean => a === undefined || b === undefined || a === b
@@ -78,7 +78,14 @@ export function republished(before: Package, again: Package): Package | undefine
   if (!isSame(before, again) || !same(before.signature, again.signature)) return undefined
   const isOther = (file: PackageFile): boolean =>
     before.packages?.some((old) => old.name === file.name && !isSame(old, file)) === true
-  return again.packages?.some(isOther) ? undefined : { ...before, ...again }
+  if (again.packages?.some(isOther)) return undefined
+  return { ...before, ...again, ...(again.packages && { packages: joined(before.packages ?? [], again.packages) }) }
+}
+
+function joined(before: readonly PackageFile[], again: readonly PackageFile[]): readonly PackageFile[] {
+  const byName = new Map<string, PackageFile>()
+  for (const file of [...before, ...again]) byName.set(file.name, { ...byName.get(file.name), ...file })
+  return [...byName.values()]
 }
 
 const BASE64 = /^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{4}|[A-Za-z0-9+/]{3}=|[A-Za-z0-9+/]{2}==)$/

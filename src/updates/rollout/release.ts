@@ -28,8 +28,8 @@ import { packageProblem, republished } from './package.ts'
 
 /**
  * Publishes a release to alpha or a custom channel. The same bytes again are `already`, stand on one more channel, or are
- * to be had elsewhere from now on. Refused: 400 not a package; 404 no such channel; 409 the version has other bytes, was
- * withdrawn, is not newer, or lacks the signature that a group's policy requires.
+ * to be had elsewhere from now on. Refused: 400 not a package; 404 no such channel; 409 the version has other bytes or
+ * packages that do not go with these, was withdrawn, is not newer, or lacks the signature that a group's policy requires.
  */
 export function publish(catalogue: Catalogue, channel: string, release: Package): CatalogueChange {
   const problem = packageProblem(release)
@@ -47,6 +47,10 @@ export function publish(catalogue: Catalogue, channel: string, release: Package)
   if (again === undefined) {
     return refused(409, `${release.version} was published with other bytes; publish these as a new version.`)
   }
+  // Each half may be sound and the whole not, and a catalogue with such a package could not be read again.
+  const clash = packageProblem(again)
+  if (clash !== undefined)
+    return refused(409, `${clash} That counts what ${release.version} was published with before.`)
   const isSame = JSON.stringify(again) === JSON.stringify(twin)
   const after = isSame ? catalogue : withPackage(catalogue, again)
   if (!target.stood.includes(twin.version) || twin.withdrawn) return pointed(after, target, again)
