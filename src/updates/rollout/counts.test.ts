@@ -5,6 +5,8 @@ import { Fleet, MINUTE } from './decision-fixture.ts'
 import type { Instance } from './instance.ts'
 
 const DAY = 24 * 60 * MINUTE
+/** Of all ids in braces only one of this shape is left out. */
+const TOOL = '{8d180b2a-0734-4406-af11-92c2a0a13b1e}'
 interface Limits {
   readonly periodMs: number
   readonly updateTimeoutMs: number
@@ -12,7 +14,7 @@ interface Limits {
 
 /** The counts by their definition. */
 function recount(instances: readonly Instance[], limits: Limits, now: number, version: string): Statistics {
-  const seen = instances.filter((each) => !/^\{.*\}$/.test(each.machine) && each.lastCheckAt > now - DAY)
+  const seen = instances.filter((each) => each.machine !== TOOL && each.lastCheckAt > now - DAY)
   const open = seen.filter((each) => each.updateInProgress)
   const age = (each: Instance) => now - (each.grantedAt ?? -Infinity)
   const attempted = seen.filter((each) => !each.updateInProgress && each.lastUpdateVersion === version)
@@ -41,7 +43,7 @@ const step = fc.oneof(
 )
 
 function machineId() {
-  return fc.constantFrom('m0', 'm1', 'm2', 'm3', '{tool}')
+  return fc.constantFrom('m0', 'm1', 'm2', '{m3}', TOOL)
 }
 
 function state() {

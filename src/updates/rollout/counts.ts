@@ -177,5 +177,5 @@ const DAY_MS = 24 * 60 * 60_000
 const NO_TRIES = { attempted: 0, succeeded: 0 }
 const SLACK = 64
 
-/** Ids in braces are those of tools, not of machines; nebraska does not count them. */
-const isSynthetic = (machine: MachineId): boolean => machine.startsWith('{') && machine.endsWith('}')
+/** An id like a UUID in braces is that of a tool, not of a machine; nebraska does not count it (IgnoreFakeInstanceCondition). */
+const isSynthetic = (machine: MachineId): boolean => /^\{.{8}-.{4}-.{4}-.{4}-.{12}\}$/su.test(machine)
