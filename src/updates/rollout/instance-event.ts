@@ -54,7 +54,10 @@ export function registerEvent(known: Instance, event: InstanceEvent): Registered
   const instance = rolledBack && !isOfGrant && isVersion(nextVersion) ? { ...known, fellBackFrom: nextVersion } : known
   const pair = `${type}:${result}`
   if (pair === '3:2' && previousVersion === NEVER_UPDATED && !event.needsNoReboot) {
-    return ignored(replaced(known, at), `${known.machine} has no past: it is another machine, or has another disk.`)
+    return ignored(
+      replaced(known, event.boot, at),
+      `${known.machine} has no past: it is another machine, or has another disk.`,
+    )
   }
   // It is not at the update after all. The grant stands, and the next check is given the package again.
   if (pair === DEFERRED && known.updateInProgress) {

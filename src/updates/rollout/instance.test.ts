@@ -101,6 +101,20 @@ describe('events', () => {
     expect(fleet.activities).toEqual([])
   })
 
+  test.each([[[]], [[13]], [[13, 14, 3]]])(
+    'nor is it another one in the boot of its grant, after events %j',
+    (types) => {
+      const fleet = new Fleet({ maxUpdatesPerPeriod: 1 }, NEW)
+      fleet.check('m0', OLD, 'first')
+      for (const type of types) fleet.event('m0', type, 1, { boot: 'first' })
+      fleet.event('m0', 3, 2, { previousVersion: '0.0.0.0', version: OLD, boot: 'first' })
+      expect(fleet.statistics(NEW)).toMatchObject({ inProgress: 1, failed: 0 })
+      expect(fleet.ask('m0', OLD, 'first')).toBe(`again ${NEW}`)
+      fleet.event('m0', 3, 2, { previousVersion: '0.0.0.0', version: OLD, boot: 'of another disk' })
+      expect(fleet.instance('m0').status).toBe('Undefined')
+    },
+  )
+
   test('an error after a denial is no failure', () => {
     const fleet = new Fleet({ maxUpdatesPerPeriod: 1 }, NEW)
     for (const machine of ['m0', 'm1']) fleet.check(machine, OLD)

@@ -143,10 +143,14 @@ export function fallenBack(instance: Instance, at: number): Instance {
 /**
  * The instance of a machine that took the place of another one of its id. What that was granted still counts in its rollout; that
  * it was at an update, or fell back from one, says nothing of the new one.
+ *
+ * An open grant of the very `boot` that says so is the new machine's own: its word was sent twice, or came late. That grant
+ * stands, and the next check is given the package again.
  */
-export function replaced(instance: Instance, at: number): Instance {
+export function replaced(instance: Instance, boot: string | undefined, at: number): Instance {
   const { fellBackFrom, ...others } = instance
-  return moved(fellBackFrom === undefined ? instance : others, 'Undefined', at)
+  const isOwnGrant = instance.updateInProgress && boot !== undefined && boot === instance.grantedBoot
+  return moved(fellBackFrom === undefined ? instance : others, isOwnGrant ? 'UpdateGranted' : 'Undefined', at)
 }
 
 const OPEN: ReadonlySet<Status> = new Set(['UpdateGranted', 'Downloading', 'Downloaded', 'Installed'])
