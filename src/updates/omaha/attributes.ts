@@ -1,6 +1,7 @@
 // How one attribute of an element is written and read, and how a table of them makes a value. Both directions use the
 // same table, so they cannot disagree.
 
+import { asRemark } from './bounds.ts'
 import { OmahaInvalid } from './errors.ts'
 
 export interface Attribute<Value> {
@@ -19,6 +20,9 @@ export const text = (name: string): Attribute<string> => ({
   write: (value) => value,
   read: (written = '') => written,
 })
+
+/** A text that nothing is decided by, and so is not worth losing the message for. */
+export const remark = (name: string): Attribute<string> => ({ ...text(name), write: asRemark })
 
 /** A number from 0 up to the largest safe integer. Without `absent` the element must have it. */
 export const whole = (name: string, absent?: number): Attribute<number> => ({

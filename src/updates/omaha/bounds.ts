@@ -23,6 +23,13 @@ const NOT_A_CHARACTER = /[^\t\n\r\u{20}-\u{D7FF}\u{E000}-\u{FFFD}\u{10000}-\u{10
 /** Whether XML can carry the text at all. It cannot carry most control characters, not even escaped. */
 export const isCharacterData = (text: string): boolean => !NOT_A_CHARACTER.test(text)
 
+/** Of a text that is only for people to read. */
+export const MOST_REMARK_CHARACTERS = 10_000
+
+/** As much of such a text as a message can carry, with U+FFFD for each character that XML cannot. */
+export const asRemark = (text: string): string =>
+  text.slice(0, MOST_REMARK_CHARACTERS).replace(new RegExp(NOT_A_CHARACTER, 'gu'), '\uFFFD')
+
 /**
  * Checks a whole document.
  * @throws OmahaInvalid for one that is empty, too large, or not made of plain tags

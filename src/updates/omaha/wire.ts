@@ -1,7 +1,7 @@
 // The protocol's own names: which attribute carries which property (update_engine, omaha_request_action.cc; go-omaha,
 // omaha/protocol.go). Attributes that are not here are ignored in what is read.
 
-import { type Attributes, flag, optional, signed, text, whole } from './attributes.ts'
+import { type Attributes, flag, optional, remark, signed, text, whole } from './attributes.ts'
 import type {
   Action,
   Manifest,
@@ -85,7 +85,7 @@ export const URL: Attributes<{ readonly codebase: string }> = { codebase: text('
 export const MANIFEST: Attributes<Omit<Manifest, 'packages' | 'actions'>> = {
   version: text('version'),
   isFloor: optional(flag('is_floor')),
-  floorReason: optional(text('floor_reason')),
+  floorReason: optional(remark('floor_reason')),
   isTarget: optional(flag('is_target')),
 }
 
