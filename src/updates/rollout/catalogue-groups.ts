@@ -8,10 +8,11 @@ import {
   changed,
   channelOf,
   type Group,
-  groupOf,
+  groupMeant,
   type Package,
   refused,
 } from './catalogue.ts'
+import { uuidIn } from '../names.ts'
 import { type Policy, policyProblem } from './policy.ts'
 
 /**
@@ -19,7 +20,7 @@ import { type Policy, policyProblem } from './policy.ts'
  * time zone (nebraska's ErrExpectingValidTimezone); 409 its channel has a release without the signature that it requires.
  */
 export function setPolicy(catalogue: Catalogue, track: string, fields: Partial<Policy>): CatalogueChange {
-  const group = groupOf(catalogue, track)
+  const group = groupMeant(catalogue, track)
   if (group === undefined) return refused(404, `There is no group ${track}.`)
   const policy: Policy = { ...group.policy, ...fields }
   const problem = policyProblem({ ...policy })
@@ -36,7 +37,8 @@ export function setPolicy(catalogue: Catalogue, track: string, fields: Partial<P
 export function addGroup(catalogue: Catalogue, group: Group): CatalogueChange {
   const { track, channel, policy } = group
   if (track === '') return refused(400, 'A group needs a track, which its machines name it by.')
-  if (groupOf(catalogue, track)) return refused(409, `There is a group ${track} already.`)
+  const twin = catalogue.groups.find((each) => plain(each.track) === plain(track))
+  if (twin) return refused(409, `There is a group ${twin.track} already.`)
   if (channelOf(catalogue, channel) === undefined) return refused(404, `There is no channel ${channel}.`)
   const problem = policyProblem({ ...policy })
   if (problem !== undefined) return refused(400, `Policy of ${track}: ${problem}.`)
@@ -44,6 +46,9 @@ export function addGroup(catalogue: Catalogue, group: Group): CatalogueChange {
   if (unsigned) return refused(409, `${channel} has ${unsigned.version}, without a signature; withdraw it first.`)
   return changed({ ...catalogue, groups: [...catalogue.groups, { track, channel, policy }] })
 }
+
+/** An id is the same in any spelling, a name is not. */
+const plain = (track: string): string => uuidIn(track) ?? track
 
 /** A release without a signature that the channel may come to hand out: as a floor, or when a newer one is withdrawn. */
 const unsignedOn = (catalogue: Catalogue, channel: string): Package | undefined =>

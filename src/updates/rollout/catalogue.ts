@@ -74,6 +74,10 @@ export function groupWithId(catalogue: Catalogue, text: string): Group | undefin
   )
 }
 
+/** The group that is meant by its track or by its id, in the order in which the server looks for that of a machine. */
+export const groupMeant = (catalogue: Catalogue, text: string): Group | undefined =>
+  groupOf(catalogue, text) ?? groupWithId(catalogue, text)
+
 /** A group of the channel whose policy wants every release to be signed. */
 export const strictGroupOf = (catalogue: Catalogue, channel: string): Group | undefined =>
   catalogue.groups.find((each) => each.channel === channel && each.policy.requireSignature === true)

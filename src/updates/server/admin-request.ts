@@ -6,6 +6,8 @@ import { addChannel, addGroup, setPolicy } from '../rollout/catalogue-groups.ts'
 import { newPolicy } from '../rollout/policy.ts'
 import { blacklist, markFloor, promote, publish, withdraw } from '../rollout/release.ts'
 import { activity, type AdminAnswer, changeCatalogue, listInstances, showCatalogue } from './admin.ts'
+import { blacklistInFull, floorInFull, promotedInFull, publishedInFull } from './admin-in-full.ts'
+import { checkReason, checkRelease } from './admin-offerable.ts'
 import { Body, BodyInvalid } from './body.ts'
 import { type Keys, keysOf } from './keys.ts'
 import { releaseIn } from './release-body.ts'
@@ -31,21 +33,29 @@ export function* handleAdmin(path: string, body: Json): Program<AdminAnswer> {
 
 function withUnread(answer: AdminAnswer, unread: readonly string[]): AdminAnswer {
   if (unread.length === 0 || typeof answer.body !== 'string') return answer
-  return { ...answer, body: `${answer.body} Fields without effect: ${unread.join(', ').slice(0, 200)}.` }
+  const note = `Fields without effect: ${unread.join(', ').slice(0, 200)}.`
+  return { ...answer, body: `${answer.body} ${note}`, ...(answer.inFull && { inFull: `${answer.inFull} ${note}` }) }
 }
 
 const OPERATIONS: Readonly<Record<string, (body: Body, keys: Keys) => Program<AdminAnswer>>> = {
   publish(body, keys) {
     const [channel, release] = [body.text('channel'), releaseIn(body)]
+    checkRelease(release)
     return changeCatalogue(
       (catalogue) => publish(catalogue, channel, release),
       `${release.version} is on ${channel}.`,
       keys,
+      (done) => publishedInFull(done, release.version, channel),
     )
   },
   promote(body, keys) {
     const [version, channel] = [body.text('version'), body.text('channel')]
-    return changeCatalogue((catalogue) => promote(catalogue, version, channel), `${version} is on ${channel}.`, keys)
+    return changeCatalogue(
+      (catalogue) => promote(catalogue, version, channel),
+      `${version} is on ${channel}.`,
+      keys,
+      (done) => promotedInFull(done, version, channel),
+    )
   },
   withdraw(body, keys) {
     const version = body.text('version')
@@ -57,11 +67,22 @@ const OPERATIONS: Readonly<Record<string, (body: Body, keys: Keys) => Program<Ad
   },
   floor(body, keys) {
     const [version, reason] = [body.text('version'), body.text('reason')]
-    return changeCatalogue((catalogue) => markFloor(catalogue, version, reason), `${version} is a floor.`, keys)
+    checkReason(reason)
+    return changeCatalogue(
+      (catalogue) => markFloor(catalogue, version, reason),
+      `${version} is a floor.`,
+      keys,
+      (done) => floorInFull(done, version),
+    )
   },
   blacklist(body, keys) {
     const [version, channels] = [body.text('version'), body.texts('channels')]
-    return changeCatalogue((catalogue) => blacklist(catalogue, version, channels), `${version} is blacklisted.`, keys)
+    return changeCatalogue(
+      (catalogue) => blacklist(catalogue, version, channels),
+      `${version} is blacklisted.`,
+      keys,
+      (done) => blacklistInFull(done, version),
+    )
   },
   channel(body, keys) {
     const name = body.name('name')

@@ -59,6 +59,8 @@ describe('an operator', () => {
     ['channel', { name: '\ud800' }, 400, "'name'"],
     ['blacklist', { version: '2.0.0', channels: 'stable' }, 400, "'channels'"],
     ['blacklist', { version: '2.0.0', channels: ['alpha'] }, 409, 'move it first'],
+    ['floor', { version: '2.0.0', reason: 'see \u001b[1mticket' }, 400, 'U+001B'],
+    ['floor', { version: '2.0.0', reason: 'half \ud800' }, 400, 'U+D800'],
     ['toString', {}, 404, 'toString'],
   ])('is refused: %s %j', (path, body, status, sentence) => {
     const bench = new UpdateBench()
@@ -67,6 +69,16 @@ describe('an operator', () => {
     const answer = bench.admin(path, body)
     expect(answer).toEqual({ status, body: expect.stringContaining(sentence) })
     expect(bench.store.mvcc.revision).toBe(revision)
+  })
+
+  test.each<[string, string, Json]>([
+    ['reason', 'floor', { version: '2.0.0', reason: '&'.repeat(300_000) }],
+    ['signature', 'publish', published('3.0.0', { signature: 'A'.repeat(1_048_000) })],
+    ['list of URLs', 'publish', published('2.0.0', { urls: Array.from({ length: 8200 }, () => 'http://a') })],
+  ])('is refused a %s that is too long for an answer to a machine', (_, path, body) => {
+    const bench = new UpdateBench()
+    bench.admin('publish', published('2.0.0'))
+    expect(bench.admin(path, body)).toEqual({ status: 400, body: expect.stringContaining('at most') })
   })
 
   test('whose answer was lost is told that it is so', () => {
@@ -92,6 +104,46 @@ describe('an operator', () => {
       expect(bench.admin(path, published('2.0.0'))).toEqual({ status: 503, body: expect.stringContaining('not JSON') })
     }
     expect(bench.store.mvcc.get(CATALOGUE_KEY)?.value).toBe('oops')
+  })
+})
+
+describe('an operator names a group as its machines do', () => {
+  const ID = '0b5c1f3e-1111-4222-8333-44445555aaaa'
+  const ALPHA = '5b810680-e36a-4879-b98a-4f989e80b899'
+  const policy = { periodMs: 1, maxUpdatesPerPeriod: 1, updateTimeoutMs: 1 }
+
+  function offering(): UpdateBench {
+    const bench = new UpdateBench()
+    bench.admin('publish', published('2.0.0'))
+    bench.admin('group', { track: ID, channel: 'alpha', policy })
+    return bench
+  }
+
+  test.each([ID.toUpperCase(), `{${ID}}`])('%s is no second group', (track) =>
+    expect(offering().admin('group', { track, channel: 'beta', policy })).toEqual({
+      status: 409,
+      body: `There is a group ${ID} already.`,
+    }),
+  )
+
+  test.each([ID.toUpperCase(), `{${ID}}`, ALPHA, `{${ALPHA.toUpperCase()}}`])('%s is found', (track) => {
+    const bench = offering()
+    expect(bench.ask('m0', '1.0.0', { track })).toBe('2.0.0 of alpha')
+    expect(bench.admin('instances', { track }).body).toMatchObject([{ machine: 'm0' }])
+    expect(bench.admin('activity', { track }).body).toMatchObject([{ kind: 'update-granted' }])
+    expect(bench.admin('policy', { track, policy: { updatesEnabled: false } }).status).toBe(200)
+    expect(bench.ask('m1', '1.0.0', { track })).toBe('error-updatesDisabled')
+  })
+
+  test('two that were stored under one id stay two', () => {
+    const bench = offering()
+    const stored = JSON.parse(bench.store.mvcc.get(CATALOGUE_KEY)!.value) as { groups: object[] }
+    const track = ID.toUpperCase()
+    stored.groups.push({ ...stored.groups.at(-1), track })
+    bench.store.mvcc.apply({ kind: 'put', key: CATALOGUE_KEY, value: JSON.stringify(stored) })
+    bench.admin('policy', { track, policy: { updatesEnabled: false } })
+    expect(bench.ask('m0', '1.0.0', { track })).toBe('error-updatesDisabled')
+    expect(bench.ask('m1', '1.0.0', { track: ID })).toBe('2.0.0 of alpha')
   })
 })
 

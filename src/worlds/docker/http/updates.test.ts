@@ -7,11 +7,12 @@ import { decodeResponse } from '../../../updates/omaha/decode.ts'
 import { encodeRequest } from '../../../updates/omaha/encode.ts'
 import { CHECKING, FLATCAR } from '../../../updates/omaha/message-fixture.ts'
 import { release } from '../../../updates/rollout/decision-fixture.ts'
+import { CATALOGUE_KEY } from '../../../updates/server/keys.ts'
 import { openUpdateService } from '../../../updates/server/service.ts'
 import { bearer } from './bearer.ts'
 import { openUpdates, type UpdatesHttpOptions } from './updates.ts'
 
-async function open(access: Pick<UpdatesHttpOptions, 'adminToken' | 'only'> = {}) {
+async function open(access: Pick<UpdatesHttpOptions, 'adminToken' | 'only'> = {}, name = 'seatrial') {
   const stack = new AsyncDisposableStack()
   const startsAt = Date.now()
   const { kernel } = stack.use(liveRunner(startsAt))
@@ -24,7 +25,7 @@ async function open(access: Pick<UpdatesHttpOptions, 'adminToken' | 'only'> = {}
       service: openUpdateService({
         appId: FLATCAR,
         codebase: 'http://127.0.0.1/packages/',
-        name: 'seatrial',
+        name,
         startsAt,
       }),
       listen: { host: '127.0.0.1', port: 0 },
@@ -56,6 +57,36 @@ describe('the update server over HTTP', () => {
     expect(accept(decodeResponse(await answered.text()), FLATCAR)).toMatchObject({ kind: 'update', version: '2.0.0' })
     const listed = await bench.admin('instances', { track: 'alpha' })
     expect(await listed.json()).toMatchObject([{ machine: 'm0', status: 'UpdateGranted' }])
+  })
+
+  test('tells an operator all that there is to say', async () => {
+    await using bench = await open()
+    for (const version of ['2.0.0', '3.0.0']) await bench.admin('publish', { channel: 'alpha', ...release(version) })
+    const again = await bench.admin('publish', { channel: 'alpha', ...release('2.0.0') })
+    expect([again.status, await again.json()]).toEqual([200, '2.0.0 was published before; alpha stays at 3.0.0.'])
+  })
+
+  test.each([
+    ['a character that XML cannot carry', 'see \u001b[1mticket', 'see \uFFFD[1mticket'],
+    ['more than fits', '&'.repeat(300_000), '&'.repeat(10_000)],
+  ])('offers a floor whose stored reason has %s', async (_, floor, floorReason) => {
+    await using bench = await open()
+    await bench.admin('publish', { channel: 'alpha', ...release('2.0.0') })
+    const stored = JSON.parse(bench.store.mvcc.get(CATALOGUE_KEY)!.value) as object
+    const value = JSON.stringify({ ...stored, packages: [release('2.0.0', { floor })] })
+    bench.store.mvcc.apply({ kind: 'put', key: CATALOGUE_KEY, value })
+    const answered = await bench.post('/v1/update/', ask, XML)
+    expect(answered.status).toBe(200)
+    expect(decodeResponse(await answered.text()).apps[0]?.updateCheck?.manifests).toMatchObject([{ floorReason }])
+  })
+
+  test.each([
+    ['cannot be written', '\u001b', 1],
+    ['is too large', '&'.repeat(300_000), 0],
+  ])('an answer that %s is no fault of the machine', async (_, name, crashes) => {
+    await using bench = await open({}, name)
+    expect((await bench.post('/v1/update/', ask, XML)).status).toBe(500)
+    expect(bench.crashes).toHaveLength(crashes)
   })
 
   test.each<[string, number, string, string, Record<string, string>]>([

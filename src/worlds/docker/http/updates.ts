@@ -6,6 +6,7 @@ import { decodeRequest } from '../../../updates/omaha/decode.ts'
 import { isOmahaContentType } from '../../../updates/omaha/content-type.ts'
 import { encodeResponse } from '../../../updates/omaha/encode.ts'
 import { OmahaInvalid } from '../../../updates/omaha/errors.ts'
+import type { Request, Response } from '../../../updates/omaha/messages.ts'
 import type { UpdateService } from '../../../updates/server/service.ts'
 import type { Program } from '../../../runtime/operation.ts'
 import type { Json } from '../../../runtime/wire.ts'
@@ -62,11 +63,23 @@ export function openUpdates(options: UpdatesHttpOptions): Promise<ProgramServer>
 
 function* omaha(service: UpdateService, contentType: string, body: string): Program<HttpReply> {
   if (!isOmahaContentType(contentType)) return told(400, `the content type is not text/xml in UTF-8`)
+  let request: Request
   try {
-    const response = yield* service.omaha(decodeRequest(body))
-    return { status: 200, headers: { 'content-type': 'text/xml; charset=utf-8' }, body: encodeResponse(response) }
+    request = decodeRequest(body)
   } catch (error) {
     if (error instanceof OmahaInvalid) return told(400, error.message)
+    throw error
+  }
+  return written(yield* service.omaha(request))
+}
+
+/** What goes wrong here is the server's failure. Only too large an answer is no bug: a request may ask about any number of apps. */
+function written(response: Response): HttpReply {
+  try {
+    return { status: 200, headers: { 'content-type': 'text/xml; charset=utf-8' }, body: encodeResponse(response) }
+  } catch (error) {
+    const isTooLarge = error instanceof OmahaInvalid && error.code === 'OMAHA_TOO_LARGE'
+    if (isTooLarge) return told(500, `the answer is too large: ${error.message}`)
     throw error
   }
 }
@@ -80,7 +93,7 @@ function* administered(service: UpdateService, what: string, request: HttpReques
   } catch {
     return told(400, 'the body is not JSON')
   }
-  const { status, body: answer } = yield* service.admin(what, asked)
+  const { status, body: short, inFull: answer = short } = yield* service.admin(what, asked)
   return { status, headers: { 'content-type': 'application/json' }, body: `${JSON.stringify(answer)}\n` }
 }
 
