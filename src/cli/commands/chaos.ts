@@ -11,6 +11,7 @@ import { count } from '../../reporting/time-words.ts'
 import { jobLabel } from '../../worlds/docker/cleanup/jobs.ts'
 import { runLabels } from '../../worlds/docker/cleanup/run-labels.ts'
 import { containerHands } from '../../worlds/docker/containers/hands.ts'
+import { whyAway } from '../../worlds/docker/containers/hands-target.ts'
 import { findRunning } from '../../worlds/docker/containers/running.ts'
 import { findEngine } from '../../worlds/docker/engine/find-engine.ts'
 import type { ImageProgress } from '../../worlds/docker/images/recipe.ts'
@@ -76,9 +77,10 @@ export async function chaosCommand(names: readonly string[], options: ChaosOptio
   using _calls = engine.calls
   const targets = await findRunning(engine.docker, { names, labels })
   if (typeof targets === 'string') throw new UsageError(targets)
+  const totalMs = options.seconds * 1_000
   const plan = drawPlan({
     ...{ services: targets.map(({ service }) => service), kinds, seed, atMost: options.atMost },
-    ...{ eachMs: options.each * 1_000, everyMs: options.every * 1_000, totalMs: options.seconds * 1_000 },
+    ...{ eachMs: options.each * 1_000, everyMs: options.every * 1_000, totalMs },
   })
   const peers = plan.flatMap(({ fault }) => (fault.do === 'cut' ? (fault.peer ?? []) : []))
   const stranger = peers.find((peer) => !targets.some(({ service }) => service === peer))
@@ -111,6 +113,8 @@ export async function chaosCommand(names: readonly string[], options: ChaosOptio
     ...{ hands, check: check === undefined ? undefined : checkOf(check), graceMs: options.grace * 1_000 },
     ...{
       atMost: options.atMost,
+      totalMs,
+      away: () => whyAway(engine.docker, targets),
       clock: liveClock,
       signal: interrupt.signal,
       tell: (told) => print(lineOf(told, width)),

@@ -52,6 +52,7 @@ describe('what is done', () => {
   async function play(
     check: ((signal: AbortSignal, clock: Clock) => ReturnType<Check>) | undefined,
     { graceMs = 0, refuse = false, stuck = false, dies = false, beginsInMs = 0, ctrlCAt = Infinity } = {},
+    { plan = [hang(0), hang(30_000)], totalMs = 40_000, endsAt = Infinity } = {},
   ) {
     let nowMs = 0
     let atOnce = 0
@@ -88,11 +89,13 @@ describe('what is done', () => {
       check: check && ((signal: AbortSignal) => check(signal, clock)),
       graceMs,
       atMost: 1,
+      totalMs,
+      away: async () => (nowMs >= endsAt ? ['b has ended with exit status 1'] : []),
       clock,
       signal: interrupt.signal,
       tell: (it: Told) => void told.push(it),
     }
-    const done = conduct([hang(0), hang(30_000)], around)
+    const done = conduct(plan, around)
     let over = false
     void done.finally(() => (over = true))
     while (!over) {
@@ -102,7 +105,7 @@ describe('what is done', () => {
       if (nowMs >= ctrlCAt) interrupt.abort()
       next?.wake()
     }
-    return { ...(await done), mended: inForce.size === 0, atOnce, told: told.map(({ kind }) => kind) }
+    return { ...(await done), mended: inForce.size === 0, atOnce, nowMs, told: told.map(({ kind }) => kind) }
   }
 
   const one = ['begins', 'began', 'ended']
@@ -154,5 +157,28 @@ describe('what is done', () => {
   test.each([{ stuck: true }, { dies: true }])('what is not as it was ends it: %j', async (how) => {
     const told = ['begins', 'began', 'stuck']
     expect(await play(failing(0, 0), how)).toMatchObject({ verdict: 'undecided', mended: !how.stuck, told })
+  })
+
+  test.each([
+    ['undecided', 'a check that holds', failing(0, 0)],
+    ['undecided', 'no check', undefined],
+    ['violated', 'a check that fails', failing(20, 20)],
+  ])('a container that does not run in the end is named: %s with %s', async (verdict, _, check) => {
+    const why = expect.stringContaining('in the end b has ended with exit status 1')
+    expect(await play(check, {}, { endsAt: 12_000 })).toMatchObject({ verdict, why })
+  })
+
+  test('it goes on for as long as was asked, and so does the check', async () => {
+    expect(await play(failing(50, 50), {}, { totalMs: 60_000 })).toMatchObject({ verdict: 'violated' })
+  })
+
+  test('but not where nothing was done', async () => {
+    expect((await play(undefined, { refuse: true }, { totalMs: 60_000 })).nowMs).toBe(30_000)
+  })
+
+  test('a container that is started again at the very end has time to fail', async () => {
+    const plan: Step[] = [{ atMs: 0, fault: { do: 'kill', service: 'b', forMs: 10_000 } }]
+    const { verdict } = await play(failing(0, 0), {}, { plan, totalMs: 10_000, endsAt: 13_000 })
+    expect(verdict).toBe('undecided')
   })
 })

@@ -28,6 +28,10 @@ export interface Around {
   readonly graceMs: number
   /** So many containers have a fault at once, however long one takes to begin. */
   readonly atMost: number
+  /** For so long it goes on, also when the last fault is over before. */
+  readonly totalMs: number
+  /** Says of each container that does not run what has become of it, whether it had a fault or not. */
+  readonly away: () => Promise<readonly string[]>
   readonly clock: Clock
   readonly signal: AbortSignal
   readonly tell: (told: Told) => void
@@ -57,9 +61,13 @@ export async function conduct(plan: readonly Step[], around: Around): Promise<Ou
   const during = await watching
   const [error] = storm.errors
   if (error !== undefined) throw error
-  const outcome = (verdict: Outcome['verdict'], why: string): Outcome => ({
-    ...{ verdict, why, faults: storm.faults, checks: check ? watch.checks : 0 },
-  })
+  const outcome = async (verdict: Outcome['verdict'], why: string): Promise<Outcome> => {
+    const counts = { faults: storm.faults, checks: check ? watch.checks : 0 }
+    const away = storm.stuck ? [] : await around.away() // what is stuck has been named
+    if (away.length === 0) return { verdict, why, ...counts }
+    const inTheEnd = `${why}; in the end ${away.join('; ')}`
+    return { verdict: verdict === 'holds' ? 'undecided' : verdict, why: inTheEnd, ...counts }
+  }
   if (during !== undefined) return outcome('violated', `the check failed: ${during}`)
   if (storm.stuck) return outcome('undecided', 'stopped early, since not everything could be mended')
   if (signal.aborted) return outcome('interrupted', 'stopped early, and all is mended')

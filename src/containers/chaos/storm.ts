@@ -7,6 +7,9 @@ import type { Step } from './plan.ts'
 /** A program that cannot start again has ended by then. */
 const STARTS_MS = 500
 
+/** One that fails only after a while has so long to do so, also where it is started again at the very end. */
+const STAYS_MS = 5_000
+
 export class Storm {
   faults = 0
   /** Something could not be mended. */
@@ -16,10 +19,12 @@ export class Storm {
   readonly until: AbortSignal
   readonly #stop: AbortController
   readonly #around: Around
+  #endsAt: number
 
   constructor(around: Around, stop: AbortController) {
     this.#around = around
     this.#stop = stop
+    this.#endsAt = around.totalMs
     this.until = AbortSignal.any([around.signal, stop.signal])
   }
 
@@ -38,6 +43,8 @@ export class Storm {
       } else tell({ kind: 'refused', step, says: 'what was done before took longer than planned' })
     }
     await Promise.all(playing.values())
+    // what a fault has done may show only later
+    if (this.faults > 0) await clock.sleep(this.#endsAt - clock.now(), this.until)
   }
 
   async #play(step: Step): Promise<void> {
@@ -47,6 +54,8 @@ export class Storm {
     await clock.sleep(step.fault.forMs, this.until)
     try {
       const says = await inForce.mend()
+      const isStarted = step.fault.do === 'kill' || step.fault.do === 'restart'
+      if (isStarted) this.#endsAt = Math.max(this.#endsAt, clock.now() + STAYS_MS)
       if (inForce.harm) await clock.sleep(STARTS_MS, this.until)
       const harm = await inForce.harm?.()
       if (harm !== undefined) throw new Error(harm)

@@ -17,12 +17,25 @@ export async function look(docker: Dockerode, { id }: Target): Promise<Inspected
   }
 }
 
+/** To the engine one is running too that has ended, and waits to be started again by its restart policy. */
+export const runs = ({ State }: Inspected): boolean => State.Running && !State.Restarting
+
 /** @throws CannotDo when it does not run */
 export async function lookAtRunning(docker: Dockerode, target: Target): Promise<Inspected> {
   const found = await look(docker, target)
   if (!found) throw new CannotDo(`${target.service} is gone: its container was removed`)
   if (!found.State.Running) throw new CannotDo(`${target.service} does not run`)
   return found
+}
+
+/** Says of each that does not run what has become of it. */
+export async function whyAway(docker: Dockerode, targets: readonly Target[]): Promise<readonly string[]> {
+  const said = targets.map(async (target) => {
+    const found = await look(docker, target)
+    if (!found) return `${target.service} is gone`
+    return runs(found) ? [] : `${target.service} does not run: it has ended with exit status ${found.State.ExitCode}`
+  })
+  return (await Promise.all(said)).flat()
 }
 
 /** Its addresses in the networks of the engine. */
