@@ -18,6 +18,7 @@ import { fillDisk } from './hands-disk.ts'
 import type { Making } from './hands-helper.ts'
 import { Links } from './hands-links.ts'
 import { Power } from './hands-power.ts'
+import { Turns } from './hands-turns.ts'
 
 export interface HandsOptions {
   /** Of the run, for the containers that the hands make. */
@@ -41,11 +42,12 @@ export async function containerHands(
   return new Hands({ docker: engine.docker, image, labels }, targets)
 }
 
-class Hands implements ContainerHands {
+export class Hands implements ContainerHands {
   readonly #making: Making
   readonly #targets: ReadonlyMap<string, Target>
   readonly #links: Links
   readonly #power: Power
+  readonly #turns = new Turns()
   readonly #inForce = new Set<InForce>()
   /** Those that are only beginning. */
   readonly #begun = new Set<Promise<InForce>>()
@@ -60,7 +62,7 @@ class Hands implements ContainerHands {
 
   async begin(fault: ContainerFault): Promise<InForce> {
     if (this.#closed) throw new Error('these hands have been disposed of')
-    const beginning = this.#begin(fault)
+    const beginning = this.#turns.take(fault, () => this.#begin(fault))
     this.#begun.add(beginning)
     try {
       return this.#kept(await beginning)
