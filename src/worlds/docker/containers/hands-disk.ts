@@ -4,7 +4,7 @@
 import { CannotDo, type ContainerFault, type InForce, type Target } from '../../../containers/contract.ts'
 import { BESIDE_LABEL } from '../cleanup/run-labels.ts'
 import { Helper, HelperGone, type Making } from './hands-helper.ts'
-import { lookAtRunning } from './hands-target.ts'
+import { hasEndedSince, JustEnded, lookAtRunning } from './hands-target.ts'
 
 export type DiskFault = Extract<ContainerFault, { readonly do: 'fill-disk' }>
 
@@ -15,19 +15,21 @@ const REMEDY = 'give it a size of its own there, such as --tmpfs PATH:size=64m'
 
 export async function fillDisk(making: Making, { path }: DiskFault, target: Target): Promise<InForce> {
   const where = `${target.service}:${path}`
-  const { HostConfig } = await lookAtRunning(making.docker, target)
-  if (HostConfig.PidMode)
+  const found = await lookAtRunning(making.docker, target)
+  if (found.HostConfig.PidMode)
     throw new CannotDo(`${target.service} shares its processes with others, so ${where} is not found`)
   const labels = { ...making.labels, [BESIDE_LABEL]: target.id }
   const host = { PidMode: `container:${target.id}`, NetworkMode: 'none', CapAdd: ['SYS_PTRACE'] }
-  const helper = await Helper.start({ ...making, labels }, { host, undo: 'true' })
+  const helper = await Helper.start({ ...making, labels }, { host, undo: 'true' }).catch(async (error: unknown) => {
+    throw (await hasEndedSince(making.docker, found)) ? new JustEnded(target) : error
+  })
   try {
     const { code, output } = await helper.run(fill(path))
     if (code !== 0) throw new CannotDo(`${where} ${output}`)
     return { witness: `no room at ${where}: ${output}`, mend: () => empty(helper, where, target.service) }
   } catch (error) {
     await helper.close()
-    throw error
+    throw error instanceof HelperGone && (await hasEndedSince(making.docker, found)) ? new JustEnded(target) : error
   }
 }
 

@@ -5,7 +5,7 @@ import { CannotDo, type ContainerFault, type InForce, type Target } from '../../
 import { oneLine } from '../engine/errors.ts'
 import type { Making } from './hands-helper.ts'
 import { type Rule, TargetNetwork } from './hands-network.ts'
-import { type Inspected, lookAtRunning, refuseSharedNetwork } from './hands-target.ts'
+import { hasEndedSince, type Inspected, JustEnded, lookAtRunning, refuseSharedNetwork } from './hands-target.ts'
 import { findPartner, over, seen } from './hands-witness.ts'
 
 export type LinkFault = Extract<ContainerFault, { readonly do: 'cut' | 'lose-packets' | 'slow' | 'narrow' }>
@@ -38,6 +38,7 @@ export class Links implements AsyncDisposable {
     const id = ++this.#lastId
     await network.add({ id, kind: 'leaving' }) // nothing yet, but from now on the network can be asked
     try {
+      if (!network.isUp) throw new JustEnded(target)
       const partner = await findPartner(docker, network, peer)
       const rule = ruleOf(id, fault, peer)
       await network.add(rule)
@@ -55,7 +56,7 @@ export class Links implements AsyncDisposable {
       return { witness, mend }
     } catch (error) {
       await network.remove(id)
-      throw error
+      throw (await hasEndedSince(docker, found)) ? new JustEnded(target) : error
     }
   }
 

@@ -15,7 +15,7 @@ import {
   ruleset,
   undoAll,
 } from './hands-rules.ts'
-import { addressesOf, look, refuseSharedNetwork } from './hands-target.ts'
+import { addressesOf, hasEndedSince, type Inspected, look, refuseSharedNetwork, runs } from './hands-target.ts'
 
 export type Rule = { readonly id: number } & (
   | { readonly kind: 'cut'; readonly peer: Target | undefined; readonly direction: Direction }
@@ -103,7 +103,7 @@ export class TargetNetwork {
   async #apply(): Promise<void> {
     const { docker } = this.#making
     const found = await look(docker, this.target)
-    const startedAt = found?.State.Running === true ? found.State.StartedAt : undefined
+    const startedAt = found && runs(found) ? found.State.StartedAt : undefined
     const fits = this.#helper?.startedAt === startedAt && this.isUp
     if (this.#helper && (this.isFree || !fits)) {
       const { shell } = this.#helper
@@ -115,7 +115,7 @@ export class TargetNetwork {
     if (this.isFree || !found || startedAt === undefined) return
     if (!this.#helper) {
       refuseSharedNetwork(this.target, found)
-      const shell = await this.#start()
+      const shell = await this.#start(found)
       if (!shell) return
       await this.#closing.catch(() => {}) // until it has ended, the one before takes back what is called as ours
       this.#helper = { shell, startedAt, hook: await hookOf(shell, this.table), inForce: '' }
@@ -124,19 +124,19 @@ export class TargetNetwork {
     const script = await this.#script(helper)
     if (script === helper.inForce) return
     const { code, output } = await helper.shell.run(script)
-    if (code !== 0) throw refusal(this.target.service, output)
-    helper.inForce = script
+    if (code === 0) helper.inForce = script
+    else if (!(await hasEndedSince(docker, found))) throw refusal(this.target.service, output) // its devices go with it
   }
 
   /** @returns undefined: the container has just ended */
-  async #start(): Promise<Helper | undefined> {
+  async #start(found: Inspected): Promise<Helper | undefined> {
     const { id } = this.target
     const making = { ...this.#making, labels: { ...this.#making.labels, [BESIDE_LABEL]: id } }
     const host = { NetworkMode: `container:${id}`, CapAdd: ['NET_ADMIN', 'NET_RAW'] }
     try {
       return await Helper.start(making, { host, undo: undoAll(this.table) })
     } catch (error) {
-      if ((await look(this.#making.docker, this.target))?.State.Running === true) throw error
+      if (!(await hasEndedSince(this.#making.docker, found))) throw error
       return undefined
     }
   }

@@ -2,11 +2,11 @@
 
 import { CannotDo, type ContainerFault, type InForce, type Target } from '../../../containers/contract.ts'
 import { owe, runAgain } from '../cleanup/owed.ts'
-import { oneLine } from '../engine/errors.ts'
+import { oneLine, statusOf } from '../engine/errors.ts'
 import { DockerUnavailable } from '../engine/unavailable.ts'
 import type { Making } from './hands-helper.ts'
 import type { Links } from './hands-links.ts'
-import { look, lookAtRunning, refuseToStop } from './hands-target.ts'
+import { hasEndedSince, type Inspected, JustEnded, look, lookAtRunning, refuseToStop } from './hands-target.ts'
 
 export type PowerFault = Extract<ContainerFault, { readonly do: 'kill' | 'restart' | 'hang' }>
 
@@ -39,31 +39,40 @@ export class Power {
       if (fault.do !== 'hang') await refuseToStop(docker, target, found)
       const ending = fault.do === 'hang' ? undefined : found.State.StartedAt
       paid = await owe(docker, { ...this.#making, id, ending })
-      const witness = await this.#act(fault.do, target)
+      const witness = await this.#act(fault.do, target, found)
       return { witness, mend: async () => this.#mend(fault.do, target, end), harm: async () => this.#harm(target) }
     } catch (error) {
-      if (paid) await end()
-      else this.#busy.delete(id)
+      if (paid && !(error instanceof JustEnded)) await end()
+      else {
+        // nothing was done to it: one that has ended by itself is not ours to start
+        this.#busy.delete(id)
+        await paid?.()
+      }
       throw error
     }
   }
 
-  async #act(what: PowerFault['do'], target: Target): Promise<string> {
+  async #act(what: PowerFault['do'], target: Target, found: Inspected): Promise<string> {
     const { docker } = this.#making
     const { service, id } = target
     const container = docker.getContainer(id)
+    const failed = async (error: unknown): Promise<never> => {
+      throw didNothing(what, error) && (await hasEndedSince(docker, found)) ? new JustEnded(target) : error
+    }
     if (what === 'hang') {
-      await container.pause()
-      if ((await look(docker, target))?.State.Paused !== true) throw new Error(`${service} was paused, and goes on`)
-      return `all processes of ${service} stand still`
+      await container.pause().catch(failed)
+      if ((await look(docker, target))?.State.Paused === true) return `all processes of ${service} stand still`
+      throw (await hasEndedSince(docker, found))
+        ? new JustEnded(target)
+        : new Error(`${service} was paused, and goes on`)
     }
     const ended = container.wait()
     ended.catch(() => {}) // the signal may fail first, and says more
-    if (what === 'kill') await container.kill({ signal: 'SIGKILL' })
+    if (what === 'kill') await container.kill({ signal: 'SIGKILL' }).catch(failed)
     else {
-      await container.stop().catch((error: unknown) => {
+      await container.stop().catch(async (error: unknown) => {
         // its own patience may be longer than that for calls of the engine
-        if (!(error instanceof DockerUnavailable && error.code === 'silent')) throw error
+        if (!(error instanceof DockerUnavailable && error.code === 'silent')) await failed(error)
       })
     }
     await ended
@@ -103,4 +112,10 @@ export class Power {
     await this.#links.renew(target.id)
     await runAgain(container)
   }
+}
+
+/** Whether the engine has left the container alone. A signal that fails in the engine itself may have ended it all the same. */
+function didNothing(what: PowerFault['do'], error: unknown): boolean {
+  const status = statusOf(error)
+  return status !== undefined && (what === 'hang' || status < 500)
 }

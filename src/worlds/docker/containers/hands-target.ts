@@ -8,7 +8,7 @@ import { statusOf } from '../engine/errors.ts'
 export type Inspected = Dockerode.ContainerInspectInfo
 
 /** @returns undefined: there is no such container any more */
-export async function look(docker: Dockerode, { id }: Target): Promise<Inspected | undefined> {
+export async function look(docker: Dockerode, { id }: Pick<Target, 'id'>): Promise<Inspected | undefined> {
   try {
     return await docker.getContainer(id).inspect()
   } catch (error) {
@@ -25,7 +25,21 @@ export async function lookAtRunning(docker: Dockerode, target: Target): Promise<
   const found = await look(docker, target)
   if (!found) throw new CannotDo(`${target.service} is gone: its container was removed`)
   if (!found.State.Running) throw new CannotDo(`${target.service} does not run`)
+  if (!runs(found)) throw new CannotDo(`${target.service} has ended, and Docker has not started it again yet`)
   return found
+}
+
+/** It has ended by itself between the look at it and the fault. */
+export class JustEnded extends CannotDo {
+  constructor({ service }: Target) {
+    super(`${service} has ended just as the fault began`)
+  }
+}
+
+/** Whether it has ended since it was found running. It may run again by now. */
+export async function hasEndedSince(docker: Dockerode, { Id: id, State }: Inspected): Promise<boolean> {
+  const now = await look(docker, { id })
+  return !now || !runs(now) || now.State.StartedAt !== State.StartedAt
 }
 
 /** Says of each that does not run what has become of it. */
@@ -69,11 +83,39 @@ export async function refuseToStop(docker: Dockerode, { service }: Target, found
     if (label in (found.Config.Labels ?? {}))
       throw new CannotDo(`${service} belongs to ${keeper}, which would replace it`)
   }
-  const all = await docker.listContainers()
-  const theirs = all.filter(({ Labels }) => !(BESIDE_LABEL in Labels))
-  const guest = theirs.find(({ HostConfig }) => HostConfig.NetworkMode === `container:${found.Id}`)
-  if (guest) {
-    const name = guest.Names[0]?.slice(1) ?? guest.Id.slice(0, 12)
-    throw new CannotDo(`${name} uses the network of ${service}, and would be without one after its restart`)
+  const port = chosenPort(found)
+  if (port !== undefined) {
+    throw new CannotDo(
+      `${service} would lose port ${port} of the host, since Docker chooses one at each start: publish it at a fixed one`,
+    )
+  }
+  await refuseGuests(docker, service, found)
+}
+
+/** A port of the host that it has and has not asked for by its number, as with `-p 80`, `-P` or a range to choose from. */
+function chosenPort({ HostConfig, NetworkSettings }: Inspected): string | undefined {
+  const fixed = hostPortsOf(HostConfig.PortBindings as Bindings).map(Number)
+  return hostPortsOf(NetworkSettings.Ports).find((port) => !fixed.includes(Number(port)))
+}
+
+type Bindings = Readonly<Record<string, readonly { readonly HostPort: string }[] | null>> | null | undefined
+
+const hostPortsOf = (bindings: Bindings): readonly string[] =>
+  Object.values(bindings ?? {}).flatMap((each) => (each ?? []).map(({ HostPort }) => HostPort))
+
+/** @throws CannotDo when another container lives in a namespace of this one, which ends with it */
+async function refuseGuests(docker: Dockerode, service: string, { Id }: Inspected): Promise<void> {
+  const theirs = (await docker.listContainers()).filter(({ Labels }) => !(BESIDE_LABEL in Labels))
+  // the list tells only of networks
+  const others = await Promise.all(theirs.map(({ Id: id }) => look(docker, { id })))
+  const joined = `container:${Id}`
+  for (const { Name, HostConfig } of others.filter((other) => other !== undefined)) {
+    const name = Name.slice(1)
+    if (HostConfig.NetworkMode === joined)
+      throw new CannotDo(`${name} uses the network of ${service}, and would be without one after its restart`)
+    if (HostConfig.PidMode === joined)
+      throw new CannotDo(`${name} shares the processes of ${service}, and would be killed with it`)
+    if (HostConfig.IpcMode === joined)
+      throw new CannotDo(`${name} shares the memory (IPC) of ${service}, and would not after its restart`)
   }
 }
