@@ -7,7 +7,7 @@ import type { Project } from '../../containers/compose/project.ts'
 import { readProject } from '../../containers/compose/read.ts'
 import { addressesOf } from '../../containers/workload/addresses.ts'
 import { hostFiles } from '../containers/host-files.ts'
-import { ownVariables, toldPlainly } from '../containers/services.ts'
+import { namesOfCopies, ownVariables, toldPlainly } from '../containers/services.ts'
 import { EXIT, type ExitCode, UsageError } from '../exit.ts'
 import { makeFolder } from '../make-folder.ts'
 import { reasonOf } from '../replace-file.ts'
@@ -50,17 +50,21 @@ export async function initWorkload(
   return EXIT.holds
 }
 
-/** The names under which commands find the ports. */
-const portsOf = ({ services }: Project): readonly string[] =>
-  Object.keys(
-    addressesOf(
-      services.flatMap(({ name, ports }) =>
-        ports
-          .filter(({ protocol }) => protocol === 'tcp')
-          .map(({ container }) => ({ service: name, port: container, host: '', hostPort: 0 })),
-      ),
+/** The names under which commands find the ports. A service that others wait to see ended has none by then. */
+function portsOf({ services }: Project): readonly string[] {
+  const awaited = services.flatMap(({ dependsOn }) => dependsOn)
+  const staying = services.filter(
+    ({ name }) => !awaited.some(({ service, until }) => service === name && until === 'completed'),
+  )
+  const reachable = staying.flatMap((each) =>
+    namesOfCopies(each).flatMap((service) =>
+      each.ports
+        .filter(({ protocol }) => protocol === 'tcp')
+        .map(({ container }) => ({ service, port: container, host: '', hostPort: 0 })),
     ),
   )
+  return Object.keys(addressesOf(reachable))
+}
 
 const commandsFor = (ports: readonly string[]): Readonly<Record<string, string>> => ({
   parallel_driver_ask: `#!/usr/bin/env node

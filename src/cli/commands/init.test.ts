@@ -182,6 +182,17 @@ test('for a compose file it writes commands that ask its ports, and know who doe
   )
 })
 
+test('it asks those who will run, by the names that they have in a trial', async () => {
+  const services = [
+    'web: { image: i, ports: [80], deploy: { replicas: 2 }, depends_on: { seed: { condition: service_completed_successfully } } }',
+    'spare: { image: i, ports: [80], scale: 0 }',
+    'seed: { image: i, ports: [80] }',
+  ]
+  writeFileSync(at('copies.yaml'), `services: { ${services.join(', ')} }`)
+  await init(at('copies.yaml'), '--out', at('copies'))
+  expect(readFileSync(at('copies/helper_ports.mjs'), 'utf8')).toContain("['SEATRIAL_WEB_1_80', 'SEATRIAL_WEB_2_80']")
+})
+
 test('a compose file that nobody could ask, or beside what is about machines, is refused', async () => {
   writeFileSync(at('mute.yaml'), 'services:\n  web: { image: i }\n')
   await expect(init(at('mute.yaml'), '--out', at('none'))).rejects.toThrow('no service has published TCP ports')

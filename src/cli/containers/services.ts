@@ -1,7 +1,7 @@
 // The services of a compose file, started anew for each run: with their workload, and with hands that do things to them.
 
 import { randomBytes } from 'node:crypto'
-import type { Project } from '../../containers/compose/project.ts'
+import type { Project, Service } from '../../containers/compose/project.ts'
 import { ComposeInvalid, readProject } from '../../containers/compose/read.ts'
 import { CannotDo, type CommandRunner } from '../../containers/contract.ts'
 import { FaultScheduleInvalid } from '../../containers/trial/codec.ts'
@@ -49,13 +49,14 @@ export async function projectOf({ compose, workload }: TriedServices): Promise<P
     readTemplate(ofOneTemplate(await commands.list(), 0))
     return project
   }
-  const names = project.services.flatMap(({ name, copies }) => [
-    name,
-    ...Array.from({ length: copies === 1 ? 0 : copies }, (_, copy) => `${name}-${copy + 1}`),
-  ])
+  const names = [...new Set(project.services.flatMap((each) => [each.name, ...namesOfCopies(each)]))]
   if (names.includes(service)) return project
   throw new UsageError(`--workload: no service is called ${service}, expected ${names.join(', ')}`)
 }
+
+/** What the containers of a service are called in a trial. */
+export const namesOfCopies = ({ name, copies }: Service): readonly string[] =>
+  copies === 1 ? [name] : Array.from({ length: copies }, (_, copy) => `${name}-${copy + 1}`)
 
 export interface OpenServices extends AsyncDisposable {
   readonly start: StartSubject
