@@ -7,13 +7,24 @@ test('a folder without anything to run is told why, with the name that was meant
   expect(() => readTemplate(['main/anytime_a', 'main/Eventually-b'])).toThrow('never runs: call it eventually_b')
   expect(() => readTemplate(['anytime_a', 'eventualy_b'])).toThrow('never runs: call it eventually_b')
   expect(() => readTemplate(['anytime_a', 'paralel_driver_b'])).toThrow('never runs: call it parallel_driver_b')
-  expect(readTemplate(['anytime_a', 'serial_port', 'list_all', 'first']).anytime).toHaveLength(1)
+  expect(readTemplate(['anytime_a', 'serial_port', 'list_all', 'parallel', 'firstborn']).anytime).toHaveLength(1)
   expect(() => readTemplate([])).toThrow('it has no executables')
   expect(() => readTemplate(['first_a'])).toThrow('it has only first_a')
   expect(() => readTemplate(['Parallel-Driver-a.sh'])).toThrow(
     'Parallel-Driver-a.sh never runs: call it parallel_driver_a.sh',
   )
 })
+
+test.each([
+  ['eventually', 'eventually_…'],
+  ['main/Finally', 'finally_…'],
+  ['first', 'first_…'],
+  ['paralel-driver', 'parallel_driver_…'],
+  ['eventually2', 'eventually_2'],
+  ['finallyCount', 'finally_Count'],
+])('%s, which lacks the _ after its kind, is refused', (name, meant) =>
+  expect(() => readTemplate(['anytime_a', name])).toThrow(`${name} never runs: call it ${meant},`),
+)
 
 test('of several templates in one place the seed chooses one', () => {
   const names = ['main/first_a', 'main/anytime_b', 'helper_lib/first_c', 'basic/anytime_d', 'docs/notes', 'tool']

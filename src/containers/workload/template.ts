@@ -62,8 +62,11 @@ function slipIn(path: string): string | undefined {
     const meant = prefix.split('_').slice(0, -1)
     const typed = words.slice(0, meant.length).join('_')
     const isMeant = `${typed}_` === prefix || closestName(typed, [meant.join('_')]) !== undefined
-    if (!isMeant || words.length === meant.length) continue
-    return `${path} never runs: call it ${prefix}${name.slice(typed.length + 1)}, or ${HELPER}… if it is not to`
+    // `finallyCount` and `finally2` lack only the `_`, while `firstborn` is another word
+    const [, joined] = new RegExp(`^${meant.join('_')}([A-Z\\d].*)`).exec(name) ?? []
+    if (!isMeant && joined === undefined) continue
+    const rest = joined ?? (name.slice(typed.length + 1) || '…')
+    return `${path} never runs: call it ${prefix}${rest}, or ${HELPER}… if it is not to`
   }
   return undefined
 }
