@@ -40,8 +40,11 @@ const OF_A_PROGRAM = /^(?:exit|service): /
 const brokenWords = ({ id, says, why = 'it broke' }: { id: string; says: string; why?: string }): string =>
   OF_A_PROGRAM.test(id) ? `${id.replace(OF_A_PROGRAM, '')} ${why}` : `"${says}" is broken: ${why}`
 
-function whenWords({ trial: { schedule } }: ContainerResult): string {
-  const { steps } = schedule
+/** Only what was in force: a fault that was refused has broken nothing. */
+function whenWords({ trial: { schedule, events } }: ContainerResult): string {
+  const steps = events.flatMap((event) =>
+    event.kind === 'fault.started' ? (schedule.steps[event.step - 1] ?? []) : [],
+  )
   const [only] = steps
   if (only === undefined) return 'without any fault, '
   if (steps.length > 1) return `with ${count(steps.length, 'fault')}, `

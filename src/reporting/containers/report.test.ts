@@ -3,6 +3,7 @@ import { faultScheduleOf } from '../../containers/trial/codec.ts'
 import { runTrial } from '../../containers/trial/conductor.ts'
 import { type ContainerResult, formatContainerResult, replayableOf, verdictOf } from '../../containers/trial/result.ts'
 import { shop } from '../../containers/trial/shop-fixture.ts'
+import { containerHeadline } from './headline.ts'
 import { containerPage } from './page.ts'
 import { containerSummary } from './summary.ts'
 
@@ -74,6 +75,15 @@ test('nor of a hunt that has come to no fault, or with none of them to the last 
   expect(verdictOf(trial, { faults: {}, checked: 0 })).toBe('undecided')
   expect(verdictOf(trial, { faults: { cut: 2 }, checked: 0 })).toBe('undecided')
   expect(verdictOf(trial, { faults: { cut: 2 }, checked: 1 })).toBe('holds')
+})
+
+test('a fault that was refused is not blamed for what broke', async () => {
+  const headline = async (...steps: readonly object[]) =>
+    containerHeadline({ ...(await resultOf(steps, { refuses: ['hang'] })), verdict: 'violated' })
+  const hang = { at: '1s', do: 'hang', service: 'c', for: '1s' }
+  expect(await headline(hang)).toMatch(/^Without any fault, /)
+  expect(await headline(hang, cut)).toMatch(/^When a is cut off from b for 700ms, /)
+  expect(await headline(hang, cut, { ...cut, at: '6s' })).toMatch(/^With 2 faults, /)
 })
 
 test('a promise that breaks all the time is told once, and counted', async () => {
