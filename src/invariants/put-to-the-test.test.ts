@@ -3,7 +3,7 @@
 import { describe, expect, test } from '@jest/globals'
 import { reference } from '../machine/reference.ts'
 import type { MachineSpec } from '../machine/topology.ts'
-import { QUICK_UPDATES } from '../machine/tuning.ts'
+import { QUICK_FLEET, QUICK_UPDATES } from '../machine/tuning.ts'
 import { cluster } from '../schedule/arbitrary.ts'
 import type { Step } from '../schedule/schedule.ts'
 import { simWorld } from '../worlds/sim/sim-world.ts'
@@ -18,6 +18,14 @@ const publish: Step = { when, do: 'publish', version: '1.1.0', channel: 'alpha' 
 const raised: Step = { when, do: 'set-max', group: '', max: 2 }
 const wrong: Step = { when, do: 'configure', machine: 'm0', text: 'REBOOT_STRATEGY=etcd_lock\n' }
 const untimely: Step = { when: { on: 'reboot.started', plusMs: 0 }, do: 'hang', machine: 'm0', forMs: 100 }
+const loaded: Step = {
+  when,
+  do: 'load-unit',
+  machine: 'm0',
+  unit: 'a.service',
+  file: '[Service]\nExecStart=/bin/true\n',
+}
+const delayed: Step = { ...untimely, when: { on: 'unit.placed', plusMs: 3_600_000 } }
 const disabled: Step = { when, do: 'set-policy', track: 'alpha', policy: { updatesEnabled: false } }
 const reboot: Step = { when, do: 'operator-reboot', machine: 'm0' }
 
@@ -25,9 +33,11 @@ function judged(steps: readonly Step[], machine: Partial<MachineSpec> = {}) {
   const machines = cluster({ members: 3 }).machines.map((spec) => ({ ...spec, channel: 'alpha', ...machine }))
   const schedule = { seatrial: 'schedule', version: 1, seed: 1, topology: { machines }, steps } as const
   const startsAt = '2026-07-06T11:00:00Z'
-  return runTrialNow(simWorld, { ...schedule, startsAt, tuning: QUICK_UPDATES }, reference).judgement
+  return runTrialNow(simWorld, { ...schedule, startsAt, tuning: { ...QUICK_UPDATES, fleet: QUICK_FLEET } }, reference)
+    .judgement
 }
 
+const NOT_DUE = 'hang m0 for 100 ms: the storm ended before its trigger made it due'
 const NEVER = 'the reboot window of m0, m1, m2 never opened (daily from 02:00 UTC for 1h)'
 
 describe('a run is undecided where nothing happened since', () => {
@@ -35,7 +45,13 @@ describe('a run is undecided where nothing happened since', () => {
     ['a release was refused', [promoted], {}, 'promote 1.1.0 to beta: There is no version 1.1.0'],
     ['it was, for all that was set up for it', [raised, promoted], {}, 'promote 1.1.0 to beta'],
     ['a configuration was', [wrong], {}, 'REBOOT_STRATEGY is one of'],
-    ['a trigger did not come', [untimely], {}, 'hang m0 for 100 ms: its trigger did not come'],
+    ['a trigger did not come', [untimely], {}, NOT_DUE],
+    [
+      'one came, and its delay outlasted the storm',
+      [loaded, delayed],
+      { roles: ['etcd', 'worker'], fleet: { metadata: {} } },
+      NOT_DUE,
+    ],
     ['no window opened', [], { window }, NEVER],
   ])('%s', (_, steps, machine, why) => {
     const judgement = judged(steps, machine)

@@ -37,9 +37,13 @@ const stepsDone = (view: View): number =>
   eventsOf(view, 'operator.answered').filter(({ outcome }) => outcome === 'ok').length +
   eventsOf(view, 'step.witnessed').filter(({ what, verdict }) => what === 'begin' && verdict === 'seen').length
 
+/** A history says that a trigger did not come also where it came, and the step's delay or its turn outlasted the storm. */
+const whySkipped = (why: string): string =>
+  why === 'its trigger did not come' ? 'the storm ended before its trigger made it due' : why
+
 function* cameToNothing(view: View): Generator<string> {
   for (const event of eventsAmong(view, 'step.skipped', 'step.witnessed', 'operator.answered')) {
-    if (event.kind === 'step.skipped') yield `${event.does}: ${event.why}`
+    if (event.kind === 'step.skipped') yield `${event.does}: ${whySkipped(event.why)}`
     else if (event.kind === 'operator.answered') {
       if (event.outcome !== 'ok') yield `${event.does}: ${event.detail.replace(/\.$/, '')}`
     } else if (event.verdict === 'moot' && event.what === 'begin') yield `${event.does}: ${event.evidence}`
