@@ -68,6 +68,15 @@ test('a key of apps that is a slip is warned of and in the headline, also of a u
   expect([status, stdout]).toEqual([0, expect.stringContaining('No unit names example/shpo, which is in “apps”.')])
 })
 
+test('a hunt warns of it too, by the units that it runs', () => {
+  const brought = start('old.service', SHOP.replace('shop', 'cart'))
+  const file = written('hunted.json', [brought], { apps: { 'example/shpo': {}, 'example/catr': {} } })
+  const flags = ['--units', put('shop.service', SHOP), '--runs', '1', '--seed', '1', '--out', 'hunted']
+  expect(seatrial('hunt', '--topology', file, ...flags).stderr.match(/^mind .*/gm)).toEqual([
+    'mind     apps: no unit names "example/shpo", did you mean "example/shop"?',
+  ])
+})
+
 test('a channel that is misspelt in a configuration is refused by run, and replayed as it is', () => {
   const file = written('alpah.json', [
     { when, do: 'configure', machine: 'm0', channel: 'alpah' },

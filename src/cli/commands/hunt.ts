@@ -8,6 +8,7 @@ import { CHANNEL_ORDER } from '../../updates/rollout/catalogue.ts'
 import { hasFleet } from '../../machine/topology.ts'
 import { printableLine } from '../../reporting/printable.ts'
 import { type ContainerFlags, refuseWithoutCompose } from '../containers/flags.ts'
+import { misspeltApps } from '../doubts.ts'
 import { EXIT, exitOf, type ExitCode, UsageError } from '../exit.ts'
 import { keepTrialsYoung } from '../heap.ts'
 import { readAround, wordsOf } from '../hunting/around.ts'
@@ -81,8 +82,13 @@ export async function huntCommand(options: HuntCommandOptions, command?: Command
   }
   if (own) refuse(options.topology ?? '', channelSlips(own.topology, CHANNEL_ORDER))
   for (const why of own ? neverOpen(own) : []) warn(`${paint.yellow('untried')}  ${why}`)
-  for (const remark of own ? remarksOn(own) : []) warn(`${paint.yellow('mind')}     ${remark}`)
-  const unitFiles = options.units === undefined ? own?.unitFiles : readUnits(options.units)
+  const named = options.units === undefined ? undefined : readUnits(options.units)
+  const unitFiles = named ?? own?.unitFiles
+  // those of --units take the place of the cluster's, and what fleet passes over in them was said when they were read
+  const remarks = own ? remarksOn(named ? { ...own, unitFiles: [] } : own) : []
+  for (const remark of [...remarks, ...misspeltApps(own?.apps, named ?? [])]) {
+    warn(`${paint.yellow('mind')}     ${printableLine(remark)}`)
+  }
   if (unitFiles && (own ? !hasFleet(own.topology) : options.fleet === 'never')) {
     throw new UsageError(`--units: no machine would run them, ${own ? WITH_FLEET : 'since --fleet is never'}`)
   }
