@@ -3,8 +3,11 @@
 import type { Command } from 'commander'
 import { z } from 'zod'
 import { printableLine } from '../../reporting/printable.ts'
+import { kinds } from '../../schedule/kinds.ts'
+import { type JsonSchema, jsonSchemaOf, schemasAt } from '../../schedule/schema-walk.ts'
 import { reachDirectly } from '../../worlds/docker/engine/direct.ts'
 import { EXIT, type ExitCode, UsageError } from '../exit.ts'
+import { ownPromises } from '../own-promises.ts'
 import { readText } from '../read-text.ts'
 import { print } from '../terminal.ts'
 import { UP_PORT } from './up.ts'
@@ -30,7 +33,8 @@ export async function playCommand(
   fields: readonly string[],
   { at }: { readonly at: string },
 ): Promise<ExitCode> {
-  const body = JSON.stringify({ do: step, ...Object.fromEntries(fields.map(fieldOf)) })
+  const schema = await schemaOf(step)
+  const body = JSON.stringify({ do: step, ...Object.fromEntries(fields.map((field) => fieldOf(field, schema))) })
   const url = URL.canParse(at) ? new URL('/steps', at) : undefined
   if (url?.protocol !== 'http:') throw new UsageError(`"${at}" is no URL, expected http://host:port`)
   const init = { method: 'POST', headers: { 'content-type': 'application/json' }, body }
@@ -46,17 +50,38 @@ export async function playCommand(
   return reply.data.done ? EXIT.holds : EXIT.violated
 }
 
-/** `forMs=3000` is a number, `max=2` too, what begins with a bracket is JSON, the rest is text as it stands. */
-export function fieldOf(field: string): readonly [string, unknown] {
-  const [, name, value] = /^(\w+)=(.*)$/s.exec(field) ?? []
-  if (name === undefined || value === undefined) throw new UsageError(`"${field}" is no field, expected name=value`)
-  if (value.startsWith('@')) return [name, readText(value.slice(1))]
-  if (/^(?:-?\d+|true|false|null|[[{].*)$/s.test(value)) {
-    try {
-      return [name, JSON.parse(value)]
-    } catch {
-      throw new UsageError(`"${field}": not JSON`)
-    }
+/** What the fields of a kind of step are. Of one that only the cluster knows nothing is said. */
+async function schemaOf(step: string): Promise<JsonSchema> {
+  if (!Object.hasOwn(kinds, step)) await ownPromises() // it may be a kind of one's own
+  return Object.hasOwn(kinds, step) ? jsonSchemaOf(kinds[step as keyof typeof kinds].schema) : {}
+}
+
+/** How a value of each type but text is written. */
+const WRITTEN: Readonly<Record<string, RegExp>> = {
+  null: /^null$/,
+  boolean: /^(?:true|false)$/,
+  integer: /^-?\d+$/,
+  number: /^-?\d+(?:\.\d+)?$/,
+  array: /^\[/,
+  object: /^\{/,
+}
+
+/** Where nothing is said of a field. `1.10` is more likely a version than a number. */
+const GUESSED = ['string', 'null', 'boolean', 'integer', 'array', 'object']
+
+/** A value is JSON where it is written as one of the types that the step takes there, and else text as it stands. */
+export function fieldOf(field: string, step: JsonSchema = {}): readonly [string, unknown] {
+  const [, name, typed] = /^(\w+)=(.*)$/s.exec(field) ?? []
+  if (name === undefined || typed === undefined) throw new UsageError(`"${field}" is no field, expected name=value`)
+  const said = schemasAt(step, [name]).flatMap(({ type }) => type ?? [])
+  const types = said.length > 0 ? said : GUESSED
+  const isFile = typed.startsWith('@')
+  const value = isFile ? readText(typed.slice(1)) : typed
+  if (isFile && types.includes('string')) return [name, value]
+  if (!types.some((type) => WRITTEN[type]?.test(isFile ? value.trim() : value))) return [name, value]
+  try {
+    return [name, JSON.parse(value)]
+  } catch {
+    throw new UsageError(`"${field}": not JSON`)
   }
-  return [name, value]
 }

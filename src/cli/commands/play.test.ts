@@ -1,0 +1,43 @@
+import { once } from 'node:events'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { text } from 'node:stream/consumers'
+import { afterAll, expect, test } from '@jest/globals'
+import { playCommand } from './play.ts'
+
+const folder = mkdtempSync(join(tmpdir(), 'seatrial-play-'))
+afterAll(() => rmSync(folder, { recursive: true }))
+
+/** What a cluster is sent. This one refuses all, with the order as its reason. */
+async function ordered(step: string, ...fields: readonly string[]): Promise<unknown> {
+  await using cluster = createServer((asked, reply) => {
+    void text(asked).then((error) => reply.setHeader('connection', 'close').end(JSON.stringify({ error })))
+  }).listen(0, '127.0.0.1')
+  await once(cluster, 'listening')
+  const at = `http://127.0.0.1:${(cluster.address() as AddressInfo).port}`
+  return await playCommand(step, fields, { at }).catch((error: Error): unknown => JSON.parse(error.message))
+}
+
+test.each<[string, object]>([
+  ['set-metadata machine=1 key=2 value=true', { machine: '1', key: '2', value: 'true' }],
+  ['set-metadata value=[a]', { value: '[a]' }],
+  ['set-metadata value=null', { value: null }],
+  ['set-max group=1 max=2', { group: '1', max: 2 }],
+  ['publish version=1.10 channel=null', { version: '1.10', channel: 'null' }],
+  ['set-policy track=7 policy={"updatesEnabled":false}', { track: '7', policy: { updatesEnabled: false } }],
+  ['known-to-the-cluster forMs=3 on=true version=1.10', { forMs: 3, on: true, version: '1.10' }],
+])('each field of %s is what its step takes there', async (typed, fields) => {
+  const [step = '', ...rest] = typed.split(' ')
+  expect(await ordered(step, ...rest)).toEqual({ do: step, ...fields })
+})
+
+test('so is what is in a file, which is text wherever that will do', async () => {
+  const file = join(folder, 'value')
+  writeFileSync(file, 'null')
+  expect(await ordered('set-metadata', `value=@${file}`)).toMatchObject({ value: 'null' })
+  writeFileSync(file, '{ "updatesEnabled": false }\n')
+  expect(await ordered('set-policy', `policy=@${file}`)).toMatchObject({ policy: { updatesEnabled: false } })
+})
