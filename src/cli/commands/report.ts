@@ -1,13 +1,13 @@
 // `seatrial report RUN`: shows a stored run again, in any format; of one that was killed, what it had.
 
-import { basename, dirname, join } from 'node:path'
+import { basename, dirname } from 'node:path'
 import type { Command } from 'commander'
 import type { History } from '../../history/codec.ts'
 import { formats } from '../../reporting/formats/index.ts'
 import { inOrderOfTime } from '../../worlds/docker/observer/write-times.ts'
 import { EXIT, type ExitCode, UsageError } from '../exit.ts'
 import { readKilled, readResult, writeText } from '../files.ts'
-import { RECORD, startsAs } from '../run-files.ts'
+import { filesOfRunIn, inRun, RECORD, startsAs } from '../run-files.ts'
 import { render } from '../show.ts'
 import { judged } from '../judge-again.ts'
 import { ownPromises } from '../own-promises.ts'
@@ -38,15 +38,22 @@ const inOrder = ({ header, events }: History): History['events'] =>
 export async function reportCommand(run: string, { format, out }: ReportOptions): Promise<ExitCode> {
   const ids = formats.map(({ id }) => id)
   if (!ids.includes(format)) throw new UsageError(`there is no format "${format}", expected one of ${ids.join(', ')}`)
-  if (out !== undefined && RECORD.has(basename(out)) && startsAs(join(dirname(out), 'history.jsonl'), 'history')) {
+  if (out !== undefined && RECORD.has(basename(out)) && filesOfRunIn(dirname(out)).length > 0) {
     throw new UsageError(`--out ${out}: is what a run has recorded, expected another file`)
   }
+  const stored = inRun(run, 'result.json')
+  const text = startsAs(stored, 'container-result')
+    ? await (await import('../containers/report.ts')).containerReport(stored, format)
+    : await clusterReport(run, format)
+  if (out === undefined) print(text.trimEnd())
+  else await writeText(out, text)
+  return EXIT.holds
+}
+
+async function clusterReport(run: string, format: string): Promise<string> {
   const killed = await readKilled(run)
   const result = killed
     ? judged(run, { ...killed, events: inOrder(killed) }, await ownPromises())
     : await readResult(run)
-  const text = render(result, format)
-  if (out === undefined) print(text.trimEnd())
-  else await writeText(out, text)
-  return EXIT.holds
+  return render(result, format)
 }

@@ -11,6 +11,7 @@ import { conclude } from '../containers/results.ts'
 import { ContainerDirectory } from '../containers/directory.ts'
 import { liveClock } from '../containers/live-clock.ts'
 import { openServices, projectOf, toldPlainly, triedServices } from '../containers/services.ts'
+import { folderOfRun, inFolder } from '../containers/typed-in.ts'
 import { EXIT, type ExitCode } from '../exit.ts'
 import { Interrupt } from '../interrupt.ts'
 import { readText } from '../read-text.ts'
@@ -45,17 +46,20 @@ function scheduleIn(file: string): FaultSchedule {
 
 /** @param file the result of a run or a hunt on services */
 export async function replayContainers(file: string, options: RunContainersOptions): Promise<ExitCode> {
-  const { schedule, verdict, compose, workload } = await toldPlainly(file, () => replayableOf(readText(file)))
-  const is = await play(schedule, { ...options, compose, workload })
+  const text = readText(file)
+  const { schedule, verdict, ...tried } = await toldPlainly(file, () => replayableOf(text))
+  const is = await play(schedule, { ...options, ...tried }, folderOfRun(file, text, tried))
   const same = is === verdict ? `the same verdict as before (${is})` : `another verdict: was ${verdict}, is ${is}`
   if (options.json !== true) print(`${paint.dim('replay')}   ${same}`)
   return EXIT[is]
 }
 
-async function play(drawn: FaultSchedule, options: RunContainersOptions): Promise<Verdict> {
+/** @param typedIn the folder in which the services are read and tried; what is written counts from this one */
+async function play(drawn: FaultSchedule, options: RunContainersOptions, typedIn = process.cwd()): Promise<Verdict> {
   const schedule = options.seed === undefined ? drawn : { ...drawn, seed: options.seed }
   const tried = triedServices(options)
-  const project = await toldPlainly(undefined, () => projectOf(tried))
+  const there = <T>(work: () => Promise<T>): Promise<T> => toldPlainly(undefined, () => inFolder(typedIn, work))
+  const project = await there(() => projectOf(tried))
   const startedAt = new Date()
   const id = runId({ startedAt, world: 'docker', called: schedule.name ?? 'services' })
   using directory = new ContainerDirectory(options.out ?? `reports/runs/${id}`)
@@ -64,7 +68,7 @@ async function play(drawn: FaultSchedule, options: RunContainersOptions): Promis
   const json = options.json === true
   const line = progress('starting the services', json)
   try {
-    const trial = await toldPlainly(undefined, async () => {
+    const trial = await there(async () => {
       await using services = await openServices(project, tried, {
         say: (text) => line.say(text),
         signal: interrupt.signal,
@@ -80,7 +84,7 @@ async function play(drawn: FaultSchedule, options: RunContainersOptions): Promis
       })
     })
     line.stop()
-    return await conclude(trial, { ...tried, id, startedAt, json }, directory)
+    return await conclude(trial, { ...tried, id, startedAt, typedIn, json }, directory)
   } finally {
     line.stop()
   }

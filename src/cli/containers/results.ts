@@ -16,19 +16,23 @@ import { typed } from '../results.ts'
 import { colour, print } from '../terminal.ts'
 import { version } from '../version.ts'
 import type { ContainerDirectory } from './directory.ts'
+import { wayTo } from './typed-in.ts'
 
 export interface AboutRun extends TriedServices {
   readonly id: string
   readonly startedAt: Date
+  /** The folder from which the paths count. Absent: this one. */
+  readonly typedIn?: string
   readonly seed?: number
   readonly hunt?: ContainerHunt
   readonly json: boolean
 }
 
 export async function conclude(trial: Trial, about: AboutRun, directory: ContainerDirectory): Promise<Verdict> {
-  const { id, compose, workload, startedAt, seed = 0, hunt, json } = about
-  const result: ContainerResult = {
+  const { id, compose, workload, startedAt, typedIn = '.', seed = 0, hunt, json } = about
+  const result: ContainerResult & { readonly typedIn: string } = {
     ...{ seatrial: 'container-result', version: 1, id, compose, workload, trial, verdict: verdictOf(trial, hunt) },
+    typedIn: wayTo(typedIn, directory.path),
     ...(hunt && { hunt: toldOf(hunt, seed) }),
     environment: { seatrial: version, node: process.version, startedAt: startedAt.toISOString() },
     wallMs: Date.now() - startedAt.getTime(),

@@ -1,0 +1,106 @@
+import { spawnSync } from 'node:child_process'
+import { mkdirSync, mkdtempSync, readFileSync, realpathSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { afterEach, beforeEach, describe, expect, jest, test } from '@jest/globals'
+import { faultScheduleOf } from '../../containers/trial/codec.ts'
+import { runTrial } from '../../containers/trial/conductor.ts'
+import { shop } from '../../containers/trial/shop-fixture.ts'
+import { reportCommand } from '../commands/report.ts'
+import { ContainerDirectory } from './directory.ts'
+import { conclude } from './results.ts'
+
+let folder = ''
+const at = (path: string): string => join(folder, path)
+const read = (path: string): string => readFileSync(at(path), 'utf8')
+const RESULT = 'shop/runs/1/result.json'
+
+function change(fields: object): void {
+  writeFileSync(at(RESULT), JSON.stringify({ ...(JSON.parse(read(RESULT)) as object), ...fields }))
+}
+
+/** Its workload has no commands: a replay that finds it says so, before anything starts. */
+function project(name: string): void {
+  mkdirSync(at(`${name}/test`), { recursive: true })
+  writeFileSync(at(`${name}/compose.yaml`), 'services: { web: { image: w } }')
+  writeFileSync(at(`${name}/test/of-${name}`), '', { mode: 0o755 })
+}
+
+beforeEach(async () => {
+  folder = realpathSync(mkdtempSync(join(tmpdir(), 'seatrial-stored-')))
+  project('shop')
+  const world = shop({})
+  const steps = [{ at: '4.8s', do: 'cut', service: 'a', peer: 'b', for: '700ms' }]
+  const schedule = faultScheduleOf({ seatrial: 'container-schedule', version: 1, steps })
+  const trial = await world.clock.through(runTrial(schedule, { ...world, signal: new AbortController().signal }))
+  const found = { trial, schedule, from: schedule, fingerprint: '', promise: '', run: 2, seen: 3, of: 4, runs: 5 }
+  const hunt = {
+    runs: 7,
+    ms: 1,
+    ended: 'found',
+    faults: { cut: 7 },
+    refused: {},
+    checked: 6,
+    unchecked: 0,
+    goals: [],
+  } as const
+  const tried = { compose: ['compose.yaml'], workload: 'test', typedIn: at('shop') }
+  using directory = new ContainerDirectory(at('shop/runs/1'))
+  using _quiet = jest.spyOn(process.stdout, 'write').mockReturnValue(true)
+  await conclude(trial, { ...tried, id: '1', startedAt: new Date(), json: true, hunt: { ...hunt, found } }, directory)
+})
+afterEach(() => rmSync(folder, { recursive: true }))
+
+describe('a report of a run on services', () => {
+  const report = (format: string, out = 'shown') => reportCommand(at('shop/runs/1'), { format, out: at(out) })
+
+  test.each([
+    ['terminal', 'summary.txt'],
+    ['html', 'report.html'],
+    ['json', 'result.json'],
+  ])('as %s is what the run wrote', async (format, file) => {
+    await report(format)
+    expect(read('shown')).toBe(read(`shop/runs/1/${file}`))
+  })
+
+  test('names the formats that it has not', () =>
+    expect(report('junit')).rejects.toThrow(/has no format junit or markdown, expected one of terminal, json, html$/))
+
+  test('is not written over the result', () =>
+    expect(report('html', RESULT)).rejects.toThrow('what a run has recorded'))
+
+  test('says where the result is damaged', async () => {
+    change({ events: [{ kind: 'command.ended', at: 1, run: 1, command: 'x' }] })
+    await expect(report('html')).rejects.toThrow(/result\.json: events\.0\.output: /)
+  })
+})
+
+describe('a replay of it', () => {
+  const main = fileURLToPath(new URL('../main.ts', import.meta.url))
+  const env = { ...process.env, NODE_OPTIONS: '' }
+  const replay = (from: string, run: string): string =>
+    spawnSync(process.execPath, [main, 'replay', run], { cwd: at(from), encoding: 'utf8', env }).stderr
+
+  test('finds its own files from anywhere, also where all has moved', () => {
+    project('other')
+    renameSync(at('shop'), at('moved'))
+    expect(replay('other', '../moved/runs/1')).toContain('it has only of-shop')
+  })
+
+  test('takes those that are here where the run has moved alone, and else says where it looked', () => {
+    mkdirSync(at('kept/runs'), { recursive: true })
+    renameSync(at('shop/runs/1'), at('kept/runs/1'))
+    expect(replay('shop', '../kept/runs/1')).toContain('it has only of-shop')
+    expect(replay('.', 'kept/runs/1')).toContain(
+      `ran with compose.yaml and test, and there is no ${at('kept/compose.yaml')}, nor ${at('compose.yaml')};`,
+    )
+  })
+
+  test('that does not say where it was typed takes those that are here, or else goes by its command', () => {
+    change({ typedIn: undefined, replay: 'npx seatrial replay runs/1' })
+    project('other')
+    expect(replay('other', '../shop/runs/1')).toContain('it has only of-other')
+    expect(replay('shop/runs', '1')).toContain('it has only of-shop')
+  })
+})
