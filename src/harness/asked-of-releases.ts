@@ -7,6 +7,7 @@ import {
   type Catalogue,
   channelOf,
   CHANNEL_ORDER,
+  groupMeant,
   groupOf,
   isOfferable,
   packageOf,
@@ -78,10 +79,10 @@ export function askedOfReleases(step: Step): AskedOfReleases | undefined {
       const { track, policy } = step
       return {
         about: Object.keys(policy).map((field) => `${field} of ${track}`),
-        isDone: (catalogue) => isInForce(policy, groupOf(catalogue, track)?.policy),
+        isDone: (catalogue) => isInForce(policy, groupMeant(catalogue, track)?.policy),
         // office hours may lack their time zone, and not every update server can require signatures
         isInOrder: (catalogue) =>
-          groupOf(catalogue, track) !== undefined &&
+          groupMeant(catalogue, track) !== undefined &&
           (policy.officeHours !== true || (policy.timeZone ?? '') !== '') &&
           policy.timeZone !== '' &&
           policy.requireSignature !== true,
@@ -92,7 +93,7 @@ export function askedOfReleases(step: Step): AskedOfReleases | undefined {
       return {
         about: [`the channel ${channel}`],
         isDone: (catalogue) => channelOf(catalogue, channel) !== undefined && groupOf(catalogue, channel) !== undefined,
-        isInOrder: (catalogue) => groupOf(catalogue, channel) === undefined,
+        isInOrder: (catalogue) => groupMeant(catalogue, channel) === undefined,
       }
     }
     default:

@@ -28,6 +28,12 @@ describe('requests that are done, and stay so', () => {
   })
 })
 
+test('a policy is that of its group also where the request names that by its id', () => {
+  const byId: Step = { ...LIMIT, track: '5b810680-e36a-4879-b98a-4f989e80b899' }
+  const desk = published().ask(byId, 'ok', (story) => story.policy({ maxUpdatesPerPeriod: 1 }))
+  expect(violatedBy(desk.judged())).toEqual([])
+})
+
 describe('releases-kept', () => {
   const publishing = (story: Story) => void story.publish('2.0.0')
 
