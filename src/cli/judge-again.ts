@@ -7,9 +7,9 @@ import { escapedInJson } from '../reporting/printable.ts'
 import type { RunResult } from '../reporting/result.ts'
 import type { Schedule } from '../schedule/schedule.ts'
 import { cutShort } from './cut-short.ts'
-import { exitOf, type ExitCode } from './exit.ts'
+import { exitOf, type ExitCode, UsageError } from './exit.ts'
 import { readHistory } from './files.ts'
-import { inRun, runAt } from './run-files.ts'
+import { inRun, runAt, startsAs } from './run-files.ts'
 import { ownPromises } from './own-promises.ts'
 import { resultOf } from './results.ts'
 import { refuseWithoutItsPromises, restOfHunt } from './stored-head.ts'
@@ -18,6 +18,11 @@ import { warnOfUnexpected } from './unexpected.ts'
 
 /** @param path a history, or a run's directory */
 export async function judgeAgain(path: string, options: { readonly json?: boolean }): Promise<ExitCode> {
+  if (startsAs(inRun(path, 'result.json'), 'container-result')) {
+    throw new UsageError(
+      `${path}: is a run on services of a compose file, which has no history to judge: report shows it, replay runs it again`,
+    )
+  }
   const own = await ownPromises()
   refuseWithoutItsPromises(inRun(path, 'result.json'), own)
   const result = judged(path, await readHistory(inRun(path, 'history.jsonl')), own)
