@@ -2,7 +2,7 @@
 // container of ours looks through the processes from beside it, which needs no tool in there.
 
 import type Dockerode from 'dockerode'
-import type { Labels } from '../cleanup/run-labels.ts'
+import { BESIDE_LABEL, type Labels } from '../cleanup/run-labels.ts'
 import { statusOf } from '../engine/errors.ts'
 
 /** In the environment of a command, and so of whatever it starts. */
@@ -43,7 +43,7 @@ export class CommandKiller {
   async #killAll(id: string, marks: readonly string[]): Promise<void> {
     const { docker, image, labels } = this.#options
     const beside = await docker.createContainer({
-      ...{ Image: image, Labels: { ...labels }, Entrypoint: ['sh', '-c', killAll(marks)], Cmd: [] },
+      ...{ Image: image, Labels: { ...labels, [BESIDE_LABEL]: id }, Entrypoint: ['sh', '-c', killAll(marks)], Cmd: [] },
       HostConfig: { PidMode: `container:${id}`, NetworkMode: 'none', CapAdd: ['SYS_PTRACE', 'KILL'] },
     })
     try {
