@@ -133,3 +133,22 @@ services:
     { service: 'fails', how: 'ended with 7', output: 'ready' },
   ])
 })
+
+test('so is one that ends soon after a new start; and that of the commands may not end at all', async () => {
+  const once =
+    "if (fs.existsSync('/tmp/lock')) setTimeout(() => process.exit(CODE), 1500); else setInterval(() => {}, 1000); fs.writeFileSync('/tmp/lock', ''); console.log('ready')"
+  const started = async (code: number) => {
+    const command = JSON.stringify([once.replace('CODE', String(code))])
+    const text = `services: { one: { image: "\${IMAGE}", entrypoint: [node, -e], init: true, command: ${command} } }`
+    const services = await startServices(engine, await project(text), { commandsIn: () => idle })
+    services.commandsIn('one', '/test')
+    await until(async () => (await services.logOf('one', 1)) === 'ready', 60_000)
+    await engine.docker.getContainer(services.targets[0]!.id).restart({ t: 0 })
+    return services
+  }
+  const { signal } = new AbortController()
+  await using fails = await started(3)
+  expect(await fails.down(signal)).toMatchObject([{ service: 'one', how: 'ended with 3' }])
+  await using ends = await started(0)
+  await expect(ends.down(signal)).rejects.toThrow('it must stay up')
+})

@@ -8,6 +8,7 @@ import { linesOf } from '../machines/container.ts'
 import { TAR_END, tarEntries } from '../updates/tar-file.ts'
 import { HealthProbe } from './health-probe.ts'
 import { EMPTY_SDK_FILES } from './sdk-file.ts'
+import { endOf, hasEnded, howItEnded, type Inspected, unhealthy } from './service-end.ts'
 import { ServiceFailed } from './service-failed.ts'
 import { containerOptions, type Copy, endpoint, type HostPorts, networkName, type Run } from './services-options.ts'
 import { freePort, takenPort } from './services-ports.ts'
@@ -16,27 +17,18 @@ import { freePort, takenPort } from './services-ports.ts'
 const EVERY_MS = 100
 /** One without a health check is taken for well when it has run for so long. */
 const STAYS_MS = 500
-/** One that the engine starts again and again has so long to stay. */
+/** One that the engine starts again and again has so long to stay, and one that is not healthy in the end to become so. */
 const GIVE_UP_MS = 60_000
 const LOG_LINES = 20
 
 type State = 'runs' | 'done'
 
-type Inspected = Dockerode.ContainerInspectInfo['State']
-
-const hasEnded = ({ Status: status }: Inspected): boolean => status === 'exited' || status === 'dead'
-
-const howItEnded = (state: Inspected): string =>
-  state.Restarting
-    ? `ends again and again, last with ${state.ExitCode}`
-    : `ended with ${state.ExitCode}${state.OOMKilled ? ', out of memory' : ''}`
-
-/** Tells, from one look to the next, whether the same start has lasted. */
-function staying(): (state: Inspected) => boolean {
-  let [since, startedAt] = [performance.now(), '']
+/** Tells, from one look to the next, for how long the same start has lasted. */
+function ageing(): (state: Inspected) => number {
+  let [since, startedAt] = [0, '']
   return (state) => {
     if (state.StartedAt !== startedAt) [since, startedAt] = [performance.now(), state.StartedAt]
-    return !state.Restarting && performance.now() - since >= STAYS_MS
+    return performance.now() - since
   }
 }
 
@@ -49,6 +41,9 @@ export class ServiceContainer {
   #ports: HostPorts = []
   #sharedWith: string | undefined
   #ready: Promise<State> | undefined
+  #readyAfterMs = 0
+  /** Of the start that was last seen before the trial. */
+  #startedAt = ''
 
   constructor(docker: Dockerode, run: Run, copy: Copy, image: string) {
     this.#docker = docker
@@ -128,17 +123,32 @@ export class ServiceContainer {
     return this.#await(new AbortController().signal, async () => true)
   }
 
-  /** Undefined: it runs, and not only for a moment between two ends; or it has done its work. */
+  /** Undefined: it runs, is healthy, and that not only for a moment between two ends; or it has done its work. */
   async down(signal: AbortSignal): Promise<Down | undefined> {
-    const stays = staying()
-    const giveUpAt = performance.now() + GIVE_UP_MS
+    const probe = await this.#probe()
+    const isServer = probe !== undefined || this.#ports.length > 0
+    const [age, giveUpAt] = [ageing(), performance.now() + Math.max(GIVE_UP_MS, 2 * this.#readyAfterMs)]
+    let wellSince: string | undefined
     for (; ; await pause(EVERY_MS, undefined, { signal })) {
-      const { State: state } = await this.container.inspect()
-      if (hasEnded(state) ? state.ExitCode === 0 : stays(state)) return undefined
-      if (hasEnded(state) || (state.Restarting && performance.now() > giveUpAt)) {
-        return { service: this.copy.name, how: howItEnded(state), output: await this.log(LOG_LINES) }
-      }
+      const { State: state, RestartCount: restarts } = await this.container.inspect()
+      // the engine's clock may be ahead of this one
+      const ageMs = Math.max(age(state), Date.now() - Date.parse(state.StartedAt))
+      if (wellSince !== state.StartedAt && (await probe?.isWell(state))) wellSince = state.StartedAt
+      const isWell = probe && wellSince === state.StartedAt
+      const [isAgain, leftMs] = [state.StartedAt !== this.#startedAt, giveUpAt - performance.now()]
+      const end = endOf({ state, restarts, isAgain, ageMs, isWell, isServer, leftMs })
+      if (end.kind === 'up') return undefined
+      if (end.kind === 'down') return { service: this.copy.name, how: end.how, output: await this.log(LOG_LINES) }
     }
+  }
+
+  /** @throws ServiceFailed when it has ended with 0, which is no fault of a service, and leaves commands nowhere to run */
+  async mustRun(): Promise<void> {
+    const { State: state } = await this.container.inspect()
+    if (!hasEnded(state) || state.ExitCode !== 0) return
+    throw this.#failure(
+      'has ended, and the commands run in it: it must stay up, with "command: sleep infinity" for example',
+    )
   }
 
   async log(lines: number): Promise<string> {
@@ -166,10 +176,15 @@ export class ServiceContainer {
   }
 
   async #becomesReady(signal: AbortSignal): Promise<State> {
-    const probe = await this.#probe()
-    if (probe) return this.#await(signal, (state) => probe.isWell(state))
-    const stays = staying()
-    return this.#await(signal, async (state) => stays(state))
+    const [probe, age, begun] = [await this.#probe(), ageing(), performance.now()]
+    return this.#await(signal, async (state) => {
+      if (!probe) return age(state) >= STAYS_MS && !state.Restarting
+      this.#readyAfterMs = performance.now() - begun
+      if (await probe.isWell(state)) return true
+      // it may install the program as it starts
+      if (probe.missing === undefined || this.#readyAfterMs < GIVE_UP_MS) return false
+      throw this.#failure(`its healthcheck cannot be run in its image: ${probe.missing}`)
+    })
   }
 
   async #probe(): Promise<HealthProbe | undefined> {
@@ -191,10 +206,8 @@ export class ServiceContainer {
         if (state.ExitCode === 0) return 'done'
         throw await this.#withLog(howItEnded(state))
       }
-      if (state.Health?.Status === 'unhealthy') {
-        const said = state.Health.Log?.at(-1)?.Output.trim()
-        throw await this.#withLog(`is not healthy${said ? `, its check says: ${said}` : ''}`)
-      }
+      if (state.Health?.Status === 'unhealthy') throw await this.#withLog(unhealthy(state))
+      this.#startedAt = state.StartedAt
       if (await isSo(state)) return 'runs'
       if (state.Restarting && performance.now() - begun > giveUpMs) {
         throw await this.#withLog(howItEnded(state))

@@ -138,6 +138,7 @@ async function startAll(
     if (!found) throw new Error(`no service is called ${name}`)
     return found
   }
+  const withCommands = new Set<ServiceContainer>()
   return {
     targets: running.map(({ copy, container }) => ({ service: copy.name, id: container.id })),
     ports: running.flatMap(({ copy, ports }) =>
@@ -146,10 +147,15 @@ async function startAll(
         ...{ host: run.portHost.host, hostPort },
       })),
     ),
-    down: async (until) => (await Promise.all(running.map((each) => each.down(until)))).flatMap((one) => one ?? []),
+    down: async (until) => {
+      const down = (await Promise.all(running.map((each) => each.down(until)))).flatMap((one) => one ?? [])
+      if (down.length === 0) for (const each of withCommands) await each.mustRun()
+      return down
+    },
     logOf: (name, lines) => find(name).log(lines),
     commandsIn: (name, folder) => {
       const { container } = find(name)
+      withCommands.add(find(name))
       return hearingServices(
         commandsIn(container, folder),
         containers.filter((other) => other !== container),
