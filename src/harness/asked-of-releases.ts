@@ -2,12 +2,12 @@
 // was done, and whether it gives a reason to refuse it. The judge's own reading, not the update server's.
 
 import type { AskedOfReleases } from '../invariants/history/expected.ts'
+import { groupAsked } from '../invariants/updates/releases.ts'
 import type { Step } from '../schedule/schedule.ts'
 import {
   type Catalogue,
   channelOf,
   CHANNEL_ORDER,
-  groupMeant,
   groupOf,
   isOfferable,
   packageOf,
@@ -79,10 +79,10 @@ export function askedOfReleases(step: Step): AskedOfReleases | undefined {
       const { track, policy } = step
       return {
         about: Object.keys(policy).map((field) => `${field} of ${track}`),
-        isDone: (catalogue) => isInForce(policy, groupMeant(catalogue, track)?.policy),
+        isDone: (catalogue) => isInForce(policy, groupAsked(catalogue, track)?.policy),
         // office hours may lack their time zone, and not every update server can require signatures
         isInOrder: (catalogue) =>
-          groupMeant(catalogue, track) !== undefined &&
+          groupAsked(catalogue, track) !== undefined &&
           (policy.officeHours !== true || (policy.timeZone ?? '') !== '') &&
           policy.timeZone !== '' &&
           policy.requireSignature !== true,
@@ -93,7 +93,7 @@ export function askedOfReleases(step: Step): AskedOfReleases | undefined {
       return {
         about: [`the channel ${channel}`],
         isDone: (catalogue) => channelOf(catalogue, channel) !== undefined && groupOf(catalogue, channel) !== undefined,
-        isInOrder: (catalogue) => groupMeant(catalogue, channel) === undefined,
+        isInOrder: (catalogue) => groupAsked(catalogue, channel) === undefined,
       }
     }
     default:
