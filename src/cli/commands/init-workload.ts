@@ -3,11 +3,11 @@
 
 import { chmodSync, existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Project } from '../../containers/compose/project.ts'
+import { namesOfCopies, type Project } from '../../containers/compose/project.ts'
 import { readProject } from '../../containers/compose/read.ts'
 import { addressesOf } from '../../containers/workload/addresses.ts'
 import { hostFiles } from '../containers/host-files.ts'
-import { namesOfCopies, ownVariables, toldPlainly } from '../containers/services.ts'
+import { ownVariables, toldPlainly } from '../containers/services.ts'
 import { EXIT, type ExitCode, UsageError } from '../exit.ts'
 import { makeFolder } from '../make-folder.ts'
 import { reasonOf } from '../replace-file.ts'

@@ -1,7 +1,7 @@
 // The services of a compose file, started anew for each run: with their workload, and with hands that do things to them.
 
 import { randomBytes } from 'node:crypto'
-import type { Project, Service } from '../../containers/compose/project.ts'
+import { namesOfCopies, type Project } from '../../containers/compose/project.ts'
 import { ComposeInvalid, readProject } from '../../containers/compose/read.ts'
 import { CannotDo, type CommandRunner } from '../../containers/contract.ts'
 import { FaultScheduleInvalid } from '../../containers/trial/codec.ts'
@@ -53,10 +53,6 @@ export async function projectOf({ compose, workload }: TriedServices): Promise<P
   if (names.includes(service)) return project
   throw new UsageError(`--workload: no service is called ${service}, expected ${names.join(', ')}`)
 }
-
-/** What the containers of a service are called in a trial. */
-export const namesOfCopies = ({ name, copies }: Service): readonly string[] =>
-  copies === 1 ? [name] : Array.from({ length: copies }, (_, copy) => `${name}-${copy + 1}`)
 
 export interface OpenServices extends AsyncDisposable {
   readonly start: StartSubject

@@ -164,3 +164,7 @@ export interface Volume {
   readonly driver?: string | undefined
   readonly options: Readonly<Record<string, string>>
 }
+
+/** What the containers of a service are called in a trial. */
+export const namesOfCopies = ({ name, copies }: Service): readonly string[] =>
+  copies === 1 ? [name] : Array.from({ length: copies }, (_, copy) => `${name}-${copy + 1}`)

@@ -1,15 +1,16 @@
 // What the engine is told of a service: its words for those of the compose file.
 
 import type Dockerode from 'dockerode'
-import type {
-  Health,
-  Membership,
-  Mount,
-  Network,
-  Port,
-  Project,
-  Service,
-  Volume,
+import {
+  type Health,
+  type Membership,
+  type Mount,
+  namesOfCopies,
+  type Network,
+  type Port,
+  type Project,
+  type Service,
+  type Volume,
 } from '../../../containers/compose/project.ts'
 import { SDK_OUTPUT } from '../../../containers/workload/sdk-output.ts'
 import type { Labels } from '../cleanup/run-labels.ts'
@@ -39,11 +40,7 @@ export interface Copy {
 export type HostPorts = readonly (Port & { readonly host: number })[]
 
 export const copiesOf = (service: Service): readonly Copy[] =>
-  Array.from({ length: service.copies }, (_, at) => ({
-    service,
-    name: service.copies === 1 ? service.name : `${service.name}-${at + 1}`,
-    number: at + 1,
-  }))
+  namesOfCopies(service).map((name, at) => ({ service, name, number: at + 1 }))
 
 export const networkName = ({ networksOf }: Run, name: string): string => `${networksOf}-${name}`
 const volumeName = ({ runId }: Run, name: string): string => `${runId}-${name}`
