@@ -1,37 +1,13 @@
 // Whether people's units are up when a run ends, whatever way they have of being down; and that those which are well pass.
 
 import { expect, test } from '@jest/globals'
-import { runTrialNow } from '../src/harness/trial.ts'
-import { reference } from '../src/machine/reference.ts'
-import { parseSchedule } from '../src/schedule/codec.ts'
-import { simWorld } from '../src/worlds/sim/sim-world.ts'
+import { APP, brought, CUT, order, said, start } from './units-said-fixture.ts'
 
-/** `holds`, or why the run is undecided. */
-function said(steps: readonly object[], machines = 1, image?: string): string {
-  const groups = { etcd: { machines: 1, channel: false }, app: { machines, channel: false, units: {} } }
-  const written = parseSchedule(JSON.stringify({ seatrial: 'cluster', version: 1, groups, steps }))
-  const schedule = {
-    ...written,
-    topology: { machines: written.topology.machines.map((spec) => ({ ...spec, ...(image && { image }) })) },
-  }
-  const { verdict, invariants } = runTrialNow(simWorld, schedule, reference).judgement
-  const steady = invariants.find(({ id }) => id === 'steady-state')?.verdict
-  return steady?.kind === 'undecided' ? steady.why : verdict
-}
-
-const order = (does: string, unit: string, at: number) => ({ when: { at }, do: does, machine: 'app-1', unit })
-const brought = (does: string, unit: string, lines: readonly string[]) => ({
-  ...order(does, unit, 0),
-  file: `${lines.join('\n')}\n`,
-})
-const start = (unit: string, ...lines: readonly string[]) => brought('start-unit', unit, ['[Service]', ...lines])
 const load = (unit: string, ...lines: readonly string[]) => brought('load-unit', unit, ['[Service]', ...lines])
 
-const APP = 'ExecStart=/usr/bin/app --port 8080'
 const RUN = '/usr/bin/docker run --name web -p 80:80 web'
 /** It ends well the first time on a machine, and never again. */
 const ONCE = '/usr/bin/docker create --name mark web'
-const CUT = { when: { at: 200_000 }, do: 'power-cut', machine: 'app-1', forMs: 5_000 }
 const SIDEKICK = start(
   'side.service',
   'ExecStart=/usr/bin/sleep 99999',
@@ -279,43 +255,3 @@ test.each<[string, readonly object[]]>([
   ['a socket that its service requires', [start('web.service', APP, '[Unit]', 'Requires=web.socket'), SOCKET]],
   ['a socket whose service is only loaded', [load('web.service', APP), SOCKET]],
 ])('%s passes', (_, steps) => expect(said(steps)).toBe('holds'))
-
-const onSsd = (at: number, value: string | null) => ({
-  when: { at },
-  do: 'set-metadata',
-  machine: 'app-1',
-  key: 'disk',
-  value,
-})
-const needsSsd = (...more: readonly string[]) =>
-  start('web.service', APP, '[X-Fleet]', 'MachineMetadata=disk=ssd', ...more)
-const GONE = { ...CUT, forMs: undefined }
-
-test.each<[string, readonly object[]]>([
-  ['its metadata', [needsSsd(), onSsd(200_000, null)]],
-  ['its metadata soon', [needsSsd(), onSsd(60_000, null)]],
-  ['the metadata of a global unit', [needsSsd('Global=true'), onSsd(200_000, null)]],
-  ['its machine', [needsSsd(), GONE]],
-])('the only unit is not well when it has lost %s', (_, steps) => {
-  expect(said([onSsd(0, 'ssd'), ...steps], 2)).toMatch(
-    /^web.service has no place in the end: no machine can take it \(.*metadata insufficient\)$/,
-  )
-})
-
-test('one that has lost its place is excused while another runs, or when it is stopped', () => {
-  const lost = [onSsd(0, 'ssd'), needsSsd(), onSsd(200_000, null)]
-  expect(said([...lost, start('other.service', 'ExecStart=/usr/bin/sleep 99999')], 2)).toBe('holds')
-  expect(said([...lost, order('stop-unit', 'web.service', 300_000)], 2)).toBe('holds')
-})
-
-test('of a global unit that no machine can take the reason is said', () => {
-  expect(said([needsSsd('Global=true')])).toBe(
-    'web.service has not run: no machine can take it (app-1: local Machine metadata insufficient)',
-  )
-})
-
-test('an instance is made of the template that was submitted', () => {
-  const template = brought('submit-unit', 'web@.service', ['[Service]', APP])
-  expect(said([template, order('start-unit', 'web@1.service', 1_000)])).toBe('holds')
-  expect(said([order('start-unit', 'web@1.service', 1_000)])).toMatch(/^web@1.service was not started: 409/)
-})
