@@ -1,6 +1,7 @@
 // Shows a stored run or hunt on services of one's own again, in the formats that it has.
 
 import { type ContainerResult, formatContainerResult } from '../../containers/trial/result.ts'
+import { parseContainerResult } from '../../containers/trial/stored-result.ts'
 import { containerPage } from '../../reporting/containers/page.ts'
 import { containerSummary } from '../../reporting/containers/summary.ts'
 import { formats } from '../../reporting/formats/index.ts'
@@ -8,7 +9,6 @@ import { UsageError } from '../exit.ts'
 import { readText } from '../read-text.ts'
 import { colour } from '../terminal.ts'
 import { toldPlainly } from './services.ts'
-import { parseContainerResult } from './stored.ts'
 
 const FORMATS = new Map<string, (result: ContainerResult) => string>([
   ['terminal', (result) => containerSummary(result, { colour })],

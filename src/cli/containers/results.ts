@@ -30,7 +30,7 @@ export interface AboutRun extends TriedServices {
 
 export async function conclude(trial: Trial, about: AboutRun, directory: ContainerDirectory): Promise<Verdict> {
   const { id, compose, workload, startedAt, typedIn = '.', seed = 0, hunt, json } = about
-  const result: ContainerResult & { readonly typedIn: string } = {
+  const result: ContainerResult = {
     ...{ seatrial: 'container-result', version: 1, id, compose, workload, trial, verdict: verdictOf(trial, hunt) },
     typedIn: wayTo(typedIn, directory.path),
     ...(hunt && { hunt: toldOf(hunt, seed) }),

@@ -19,6 +19,8 @@ export interface ContainerResult extends TriedServices {
   readonly seatrial: 'container-result'
   readonly version: 1
   readonly id: string
+  /** The way from the run's directory to the folder from which its paths count. Older results have none. */
+  readonly typedIn?: string
   readonly verdict: Verdict
   /** The run that is shown: of a find the last one in which it showed. */
   readonly trial: Trial

@@ -1,8 +1,8 @@
 // A run or a hunt on services of one's own as its result.json has it, read whole to be shown again.
 
 import { z } from 'zod'
-import { FaultScheduleInvalid, jsonOf } from '../../containers/trial/codec.ts'
-import { type ContainerResult, replayableOf } from '../../containers/trial/result.ts'
+import { FaultScheduleInvalid, jsonOf } from './codec.ts'
+import { type ContainerResult, replayableOf } from './result.ts'
 
 const text = z.string()
 const number = z.number()
