@@ -55,6 +55,18 @@ describe('an unsafe policy is found', () => {
     })
   })
 
+  test('where its limit is too high, also if nobody is to set another', () => {
+    const own = { limits: { etcd: 2 }, without: ['set-max', 'publish', 'operator-reboot'] } as const
+    expect(minimumOf({ etcd: 3 }, own)).toMatchObject({
+      invariant: 'etcd-quorum',
+      kinds: ['ask-reboot', 'ask-reboot', 'set-max'],
+    })
+    for (const { steps } of firstDrawn({ ...clusterOf({ etcd: 3 }), ...own }))
+      expect(steps.filter((step) => step.do === 'set-max')).toEqual([
+        { when: { at: 0 }, do: 'set-max', group: 'etcd', max: 2 },
+      ])
+  })
+
   test('where windows overlap only while Europe and America have changed their clocks on different days', () => {
     const groups = split(
       { window: 'Sun 08:00 1h', timeZone: 'Europe/Berlin' },

@@ -8,7 +8,7 @@ import { etcdQuorum } from '../invariants/locks/etcd-quorum.ts'
 import type { Platform } from '../machine/platform.ts'
 import { reference } from '../machine/reference.ts'
 import type { ScheduleOptions } from '../schedule/arbitrary.ts'
-import { keepsLimits } from '../schedule/own-policy.ts'
+import { keepsLimits, setsOneOf } from '../schedule/own-policy.ts'
 import type { Schedule } from '../schedule/schedule.ts'
 import type { InstantWorld } from '../worlds/world.ts'
 import { fixedDraws } from './draws.ts'
@@ -93,9 +93,9 @@ export class Shrinker {
   }
 
   #fails(candidate: Schedule): boolean {
-    const { world, platform, onTrial, without = [] } = this.#options
+    const { world, platform, onTrial, without = [], limits } = this.#options
     const { schedule, recording: own } = this.#find
-    if (candidate.steps.some((step) => without.includes(step.do))) return false
+    if (candidate.steps.some((step) => without.includes(step.do) && !setsOneOf(limits, step))) return false
     // without Conflicts= in their files, instances may share a machine and go down together on any platform
     if (this.#invariant === replicasAvailable.id && letsMoreShare(candidate, schedule)) return false
     onTrial?.(candidate)

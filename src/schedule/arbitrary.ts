@@ -66,7 +66,7 @@ export interface ScheduleOptions {
   readonly units?: Units
   /** Absent: a dozen, and many more in a barrage. */
   readonly maxSteps?: number
-  /** Kinds of step that no schedule has: what nobody does there, or what is known to break a promise. Absent: any may be drawn. */
+  /** Kinds of step that are never drawn: what nobody does there, or what is known to break a promise. Absent: any may be drawn. */
   readonly without?: readonly Step['do'][] | undefined
 }
 
@@ -82,12 +82,14 @@ const MIXED = [
 ] as const
 
 export function scheduleArbitrary(options: ScheduleOptions): fc.Arbitrary<Schedule> {
-  const { without = [] } = options
+  const { without = [], limits } = options
   const drawn = ofEachKind(options)
   if (without.length === 0) return drawn
+  // they are the cluster's own, and nothing that is done to it
+  const own = without.includes('set-max') ? stepsFor(limits) : []
   return drawn.map((schedule) => {
     const steps = schedule.steps.filter((step) => !without.includes(step.do))
-    return { ...schedule, steps: keptClosed({ ...schedule, steps }) }
+    return { ...schedule, steps: [...own, ...keptClosed({ ...schedule, steps })] }
   })
 }
 

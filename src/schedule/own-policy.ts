@@ -26,11 +26,12 @@ export function limitsIn(steps: readonly Step[]): Limits {
   return Object.fromEntries(first.map(({ group, max }) => [group, max]))
 }
 
+export const setsOneOf = (limits: Limits | undefined, step: Step): step is Step & { readonly do: 'set-max' } =>
+  step.do === 'set-max' && limits?.[step.group] === step.max && isAtBeginning(step)
+
 /** Whether the schedule still sets them all. */
 export function keepsLimits({ steps }: Pick<Schedule, 'steps'>, limits: Limits = {}): boolean {
-  return Object.entries(limits).every(([group, max]) =>
-    steps.some((step) => step.do === 'set-max' && step.group === group && step.max === max && isAtBeginning(step)),
-  )
+  return Object.keys(limits).every((group) => steps.some((step) => setsOneOf(limits, step) && step.group === group))
 }
 
 /** What the update server goes by from the beginning. */
@@ -39,7 +40,7 @@ export const policiesIn = (steps: readonly Step[]): readonly SetPolicy[] =>
     step.do === 'set-policy' && isAtBeginning(step) ? [{ do: step.do, track: step.track, policy: step.policy }] : [],
   )
 
-const isAtBeginning = ({ when }: Step): boolean => 'at' in when && when.at === 0
+export const isAtBeginning = ({ when }: Step): boolean => 'at' in when && when.at === 0
 
 export const stepsFor = (limits: Limits = {}): readonly Step[] =>
   Object.entries(limits).map(([group, max]) => ({ when: { at: 0 }, do: 'set-max', group, max }))
