@@ -50,7 +50,7 @@ export const assumptions: readonly Assumption[] = [
   {
     id: 'host-kept-up',
     says: 'Where something did not happen in time, the host had not left the machines waiting for its processors.',
-    broken: (view, { late }) => (late ? starvation(view) : undefined),
+    broken: (view, { late }) => (late ? starvation(view) : starvedTrial(view)),
   },
   {
     id: 'faults-witnessed',
@@ -97,9 +97,19 @@ export const assumptions: readonly Assumption[] = [
 ]
 
 /** The longest that a machine waited for a processor while the cluster was to come to rest. */
-export function starvation(view: View): Broken | undefined {
-  const settle = view.phases.get('settle')
-  const starved = eventsOf(view, 'machine.starved').filter(({ at }) => settle === undefined || at >= settle.at)
+export const starvation = (view: View): Broken | undefined => starvedSince(view, view.phases.get('settle')?.at ?? 0)
+
+/** The same since the trial itself began to wait in vain: for its world to come up, or for a fault to end. */
+function starvedTrial(view: View): Broken | undefined {
+  if (!view.phases.has('storm') && eventsOf(view, 'harness.fault').some(({ slow }) => slow !== true))
+    return starvedSince(view, 0)
+  const unseen = eventsOf(view, 'step.witnessed').find(({ verdict, what }) => verdict === 'unseen' && what === 'end')
+  const mended = unseen && eventsOf(view, 'step.mended').find(({ step }) => step === unseen.step)
+  return mended && starvedSince(view, mended.at)
+}
+
+function starvedSince(view: View, since: number): Broken | undefined {
+  const starved = eventsOf(view, 'machine.starved').filter(({ at }) => at >= since)
   const worst = starved.toSorted((a, b) => b.waitedMs - a.waitedMs)[0]
   if (worst === undefined) return undefined
   const { machine, waitedMs, ofMs, id } = worst

@@ -199,6 +199,10 @@ describe('the headline', () => {
     expect(headline({ ...passing, judgement: { ...judgementOf({}, 'harness-fault'), assumptions } })).toBe(
       'The trial itself failed and says nothing about the cluster: m0.1 lacks 4.',
     )
+    const busy = [...assumptions, { id: 'host-kept-up', says: '', broken: { why: 'm0 waited', events: [] } }]
+    expect(headline({ ...passing, judgement: { ...judgementOf({}, 'harness-fault'), assumptions: busy } })).toMatch(
+      /m0.1 lacks 4. The host was busy: m0 waited.$/,
+    )
   })
 })
 

@@ -53,9 +53,11 @@ function harnessFault({ judgement, hunt }: RunResult): string {
     const missing = shortened(hunt.missing.join('; '), LONGEST)
     return `Only a part of the hunt was looked at, ${count(hunt.runs, 'schedule')}. Missing: ${missing}.`
   }
-  const broken = judgement.assumptions.find((assumption) => assumption.broken)?.broken
-  const why = broken === undefined ? 'no assumption is named' : unstopped(broken.why)
-  return `The trial itself failed and says nothing about the cluster: ${why}.`
+  const [first, ...others] = judgement.assumptions.flatMap(({ id, broken }) => (broken ? { id, ...broken } : []))
+  const why = first === undefined ? 'no assumption is named' : unstopped(first.why)
+  const host = others.find(({ id }) => id === 'host-kept-up')
+  const busy = host ? ` The host was busy: ${unstopped(host.why)}.` : ''
+  return `The trial itself failed and says nothing about the cluster: ${why}.${busy}`
 }
 
 function undecided({ judgement }: RunResult): string {
