@@ -4,11 +4,12 @@ import { join } from 'node:path'
 import { afterAll, expect, test } from '@jest/globals'
 import { QUICK, QUICK_FLEET } from '../machine/tuning.ts'
 import { cluster } from '../schedule/arbitrary.ts'
-import { clusterOf, neverOpen, remarksOn, takenApart, takenFrom } from './topologies.ts'
+import { neverOpen, remarksOn, settingsAmong, takenApart, takenFrom } from './topologies.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'seatrial-topologies-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 
+const clusterOf = async (file: string) => (await takenApart(file)).cluster
 const machines = cluster({ both: 3 }).machines.map((machine) => ({ ...machine, fleet: { metadata: {} } }))
 const tuning = { ...QUICK, bootMs: 1_234_000, fleet: QUICK_FLEET }
 const own = { topology: { machines }, tuning, startsAt: '2026-03-10T20:00:00Z', apps: { 'web.service': {} } }
@@ -22,9 +23,39 @@ test('a policy of the update server in a file is kept where it is set at the beg
   }
   const policies = [{ track: 'stable', policy: { maxUpdatesPerPeriod: 1 } }]
   const later = { ...step, when: { at: 1_000 } }
-  expect(await takenApart(written([step, later]))).toMatchObject({ policies, changesPolicy: true })
-  expect(await takenApart(written([step]))).toMatchObject({ policies, changesPolicy: false })
-  expect(await takenApart(written([]))).toMatchObject({ policies: [], changesPolicy: false })
+  expect(await takenApart(written([step, later]))).toMatchObject({ policies, others: [later] })
+  expect(await takenApart(written([step]))).toMatchObject({ policies, others: [] })
+  expect(await takenApart(written([]))).toMatchObject({ policies: [], others: [] })
+})
+
+const setMax = (group: string, at: number) => ({ when: { at }, do: 'set-max', group, max: 2 })
+
+function withSteps(...steps: readonly object[]): string {
+  const file = join(folder, 'steps.json')
+  writeFileSync(file, JSON.stringify({ seatrial: 'cluster', version: 1, groups: { etcd: 3 }, steps }))
+  return file
+}
+
+test('steps that set the cluster up, and are not taken with it, are counted', async () => {
+  const configure = { when: { at: 0 }, do: 'configure', machine: 'etcd-1', strategy: 'reboot' }
+  const ask = { when: { at: 0 }, do: 'ask-reboot', machine: 'etcd-1' }
+  const among = async (...steps: readonly object[]) => settingsAmong((await takenApart(withSteps(...steps))).others)
+  expect(await among(configure, ask, configure, setMax('etcd', 0), setMax('etcd', 1))).toBe(
+    '2 × configure, 1 × set-max',
+  )
+  expect(await among(ask, setMax('etcd', 0))).toBeUndefined()
+})
+
+test('a slip is refused in a step that is taken with the cluster, and in no other', async () => {
+  await expect(clusterOf(withSteps(setMax('etcd', 1), setMax('etdc', 0)))).rejects.toThrow(
+    'steps[1].group: no machine is in "etdc", did you mean "etcd"?',
+  )
+  const policy = { when: { at: 0 }, do: 'set-policy', track: 'Stable', policy: {} }
+  await expect(clusterOf(withSteps(policy))).rejects.toThrow('steps[0].track: no machine follows "Stable"')
+  expect(remarksOn(await clusterOf(withSteps(setMax('etdc', 1))))).toEqual([])
+  expect(remarksOn(await clusterOf(withSteps(setMax('workers', 0))))).toEqual([
+    'no machine is in workers: its set-max changes nothing',
+  ])
 })
 
 test('a hunt takes all that a file says of its cluster, its units with the texts of their files', async () => {
@@ -54,7 +85,6 @@ test('a unit is taken whichever step brings its file', async () => {
 })
 
 test('a limit that is set at the beginning is part of the cluster', async () => {
-  const setMax = (group: string, at: number) => ({ when: { at }, do: 'set-max', group, max: 2 })
   const groups = { etcd: 3, a: { machines: 4, max: 3 }, b: 3, c: 3, d: 3 }
   const steps = [setMax('b', 0), setMax('c', 1), { ...setMax('d', 0), max: 0 }, setMax('d', 9), setMax('a', 9)]
   const file = join(folder, 'limits.json')

@@ -10,12 +10,16 @@ import { hasHours, spansOf, startOf } from '../machine/window.ts'
 import { printableLine } from '../reporting/printable.ts'
 import { count } from '../reporting/time-words.ts'
 import type { Pace } from '../schedule/arbitrary.ts'
-import { type Limits, limitsIn, policiesIn } from '../schedule/own-policy.ts'
+import { isAtBeginning, type Limits, limitsIn, policiesIn, setsOneOf } from '../schedule/own-policy.ts'
 import { pacedFor } from '../schedule/own-times.ts'
+import type { Step } from '../schedule/schedule.ts'
+import { slipsOfSteps } from '../schedule/slips.ts'
 import { unitsBrought } from '../schedule/with-units.ts'
 import { misspeltApps, passedOverIn } from './doubts.ts'
 import { UsageError } from './exit.ts'
 import { readSetting, withItsFiles } from './files.ts'
+import { statOf } from './read-text.ts'
+import { refuse } from './slips.ts'
 
 /** What to write where units have no machine. */
 export const WITH_FLEET = 'expected a group with "units: {}", or in a schedule a machine with "fleet"'
@@ -30,25 +34,22 @@ export interface OwnCluster extends Omit<Partial<Setting>, 'topology'> {
   readonly needNotRun?: readonly string[] | undefined
 }
 
+export interface TakenApart {
+  /** The machines, with what a file says beside them: its times, its calendar, its apps, its units. */
+  readonly cluster: OwnCluster
+  /** Those of the update server, from the beginning. A hunt draws its own. */
+  readonly policies: readonly SetPolicy[]
+  /** The steps that set neither these nor the cluster's limits. */
+  readonly others: readonly Step[]
+}
+
 /**
- * The machines, with what a file says beside them: its times, its calendar, its apps, its units.
  * @param text a name, or the path of a schedule
  * @throws UsageError
  */
-export const clusterOf = async (text: string): Promise<OwnCluster> => (await takenApart(text)).cluster
-
-export interface TakenApart {
-  readonly cluster: OwnCluster
-  /** Those of the update server, from the beginning. A hunt draws its own. */
-  readonly policies?: readonly SetPolicy[]
-  /** Later steps change them. */
-  readonly changesPolicy?: boolean
-}
-
-/** The same, and what the file says to the update server. */
 export async function takenApart(text: string): Promise<TakenApart> {
-  if (Object.hasOwn(TOPOLOGIES, text)) return { cluster: { topology: TOPOLOGIES[text] as Topology } }
-  if (/^[\w-]+$/.test(text)) {
+  if (Object.hasOwn(TOPOLOGIES, text)) return withoutSteps({ topology: TOPOLOGIES[text] as Topology })
+  if (/^[\w-]+$/.test(text) && statOf(text)?.isFile() !== true) {
     const known = Object.keys(TOPOLOGIES).join(', ')
     throw new UsageError(`there is no topology "${text}", expected one of ${known}, or the path of a schedule`)
   }
@@ -58,8 +59,20 @@ export async function takenApart(text: string): Promise<TakenApart> {
   const units = brings && hasFleet(topology) ? unitsBrought(withItsFiles(text, schedule)) : {}
   const limits = limitsIn(steps)
   const cluster = { topology, tuning, startsAt, apps, ...(Object.keys(limits).length > 0 && { limits }), ...units }
-  const policies = policiesIn(steps)
-  return { cluster, policies, changesPolicy: steps.filter((step) => step.do === 'set-policy').length > policies.length }
+  const isTaken = (step: Step): boolean => (step.do === 'set-policy' && isAtBeginning(step)) || setsOneOf(limits, step)
+  refuse(text, slipsOfSteps(schedule, isTaken))
+  return { cluster, policies: policiesIn(steps), others: steps.filter((step) => !isTaken(step)) }
+}
+
+export const withoutSteps = (cluster: OwnCluster): TakenApart => ({ cluster, policies: [], others: [] })
+
+/** Steps of these kinds say how a cluster is set up, so that a person may take them for a part of it. */
+const SETTINGS: ReadonlySet<Step['do']> = new Set(['configure', 'set-max', 'set-metadata', 'set-policy'] as const)
+
+/** Those among the steps, as `2 × configure, 1 × set-max`. Undefined: there are none. */
+export function settingsAmong(steps: readonly Pick<Step, 'do'>[]): string | undefined {
+  const kinds = [...Map.groupBy(steps, (step) => step.do)].filter(([kind]) => SETTINGS.has(kind))
+  return kinds.length === 0 ? undefined : kinds.map(([kind, its]) => `${its.length} × ${kind}`).join(', ')
 }
 
 /** What a hunt makes of a cluster's file, as one line. */
@@ -119,9 +132,12 @@ export function remarksOn({
     ]
     return what.map((field) => `${its[0]?.id} reboots without a lock, whatever ${field} says`)
   })
+  const empty = Object.keys(limits)
+    .filter((group) => machines.every((spec) => spec.group !== group))
+    .map((group) => `no machine is in ${group || 'the default reboot group'}: its set-max changes nothing`)
   const withUnits = [...new Set(locked.flatMap(({ group, fleet }) => (fleet ? group : [])))]
   const atOnce = withUnits.reduce((sum, group) => sum + (limits[group] ?? 1), 0)
   const apart = `units run in ${withUnits.length} groups with a lock each, so ${atOnce} instances of one may be down at once, and no promise breaks`
   const doubts = [...passedOverIn(unitFiles), ...misspeltApps(apps, unitFiles)].map((doubt) => printableLine(doubt))
-  return [...inVain, ...(withUnits.length > 1 ? [apart] : []), ...doubts]
+  return [...inVain, ...empty, ...(withUnits.length > 1 ? [apart] : []), ...doubts]
 }

@@ -15,20 +15,25 @@ type Written = Pick<Schedule, 'topology' | 'steps'>
 /** Each with its place: `steps[0].group: no machine is in "ap", did you mean "app"?` */
 export function slipsIn({ topology, steps }: Written): readonly string[] {
   const offered = offeredBy(steps)
-  const followed = [...deliveredWith(topology), ...steps.flatMap((step) => channelOf(step) ?? [])]
-  const groups = [...groupsOf(topology), ...steps.flatMap((step) => keyOf(step, 'LOCKSMITHD_GROUP') ?? [])]
   return [
     ...(offered.length === 0 ? [] : channelSlips(topology, offered)),
     ...configuredSlips({ topology, steps }, CHANNEL_ORDER),
-    ...steps.flatMap((step, index) =>
-      referencesIn(step).flatMap(({ field, to, name }) => {
-        const at = `steps[${index}].${field}`
-        return to === 'group'
-          ? slip(at, 'no machine is in', name, groups)
-          : slip(at, 'no machine follows', name, [...followed, ...CHANNEL_ORDER])
-      }),
-    ),
+    ...slipsOfSteps({ topology, steps }, () => true),
   ]
+}
+
+/** Groups and channels that some of the steps name. */
+export function slipsOfSteps({ topology, steps }: Written, isAmong: (step: Step) => boolean): readonly string[] {
+  const followed = [...deliveredWith(topology), ...steps.flatMap((step) => channelOf(step) ?? [])]
+  const groups = [...groupsOf(topology), ...steps.flatMap((step) => keyOf(step, 'LOCKSMITHD_GROUP') ?? [])]
+  return steps.flatMap((step, index) =>
+    (isAmong(step) ? referencesIn(step) : []).flatMap(({ field, to, name }) => {
+      const at = `steps[${index}].${field}`
+      return to === 'group'
+        ? slip(at, 'no machine is in', name, groups)
+        : slip(at, 'no machine follows', name, [...followed, ...CHANNEL_ORDER])
+    }),
+  )
 }
 
 /** Machines that follow a channel on which nothing is offered. */

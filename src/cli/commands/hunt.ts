@@ -26,7 +26,15 @@ import { openDirectory } from '../run-directory.ts'
 import { show, showFiles } from '../show.ts'
 import { refuse } from '../slips.ts'
 import { paint, print, warn } from '../terminal.ts'
-import { clusterOf, neverOpen, remarksOn, takenFrom, WITH_FLEET } from '../topologies.ts'
+import {
+  neverOpen,
+  type OwnCluster,
+  remarksOn,
+  settingsAmong,
+  takenApart,
+  takenFrom,
+  WITH_FLEET,
+} from '../topologies.ts'
 import { readUnits } from '../units-folder.ts'
 
 export interface HuntCommandOptions extends ContainerFlags {
@@ -76,7 +84,7 @@ export async function huntCommand(options: HuntCommandOptions, command?: Command
   const unknown = noSuchPromise(invariant, await ownPromises())
   if (unknown !== undefined) throw new UsageError(unknown)
   const without = options.without && kindsNamed(options.without)
-  const own = options.topology === undefined ? undefined : await clusterOf(options.topology)
+  const own = options.topology === undefined ? undefined : await clusterIn(options.topology)
   for (const name of own ? ['updates', 'fleet'].filter(isTyped) : []) {
     warn(`${paint.yellow('left out')} --${name}, which is about drawn machines: those of --topology are as they are`)
   }
@@ -134,6 +142,15 @@ export async function huntCommand(options: HuntCommandOptions, command?: Command
   return (await huntOnce(job, { ...options, heading })).exit
 }
 
+/** Says what of the file no schedule will go by. */
+async function clusterIn(text: string): Promise<OwnCluster> {
+  const { cluster, policies, others } = await takenApart(text)
+  const settings = settingsAmong([...policies, ...others])
+  if (settings)
+    warn(`${paint.yellow('left out')} ${settings} among its steps: --topology draws steps, --around keeps them`)
+  return cluster
+}
+
 /** Says the same to all shards, or only some would be missing. */
 function refuseShard({ shard, seed, runs = MOST_RUNS }: HuntCommandOptions): void {
   if (!shard) return
@@ -177,7 +194,7 @@ export async function huntOnce(job: HuntJob, { out, json = false, typed = job.pl
   if (!json) for (const line of heading) print(line)
   const outcome = await threads.outcome
   const { ended } = threads
-  const hunted = huntedOf(outcome, ended, job, { ...about, directory: out })
+  const hunted = huntedOf(outcome, ended, job, { ...about, directory: out, code: threads.code })
   const { result, written } = await writeHunt(directory, hunted)
   if (json) show(result, written, true)
   else {

@@ -21,7 +21,7 @@ import { printPlan } from '../plan-words.ts'
 import { progress } from '../progress.ts'
 import { refuse } from '../slips.ts'
 import { paint, print, warn } from '../terminal.ts'
-import { type OwnCluster, remarksOn, type TakenApart, takenApart } from '../topologies.ts'
+import { remarksOn, settingsAmong, takenApart, withoutSteps } from '../topologies.ts'
 import { PlanThreads } from './plan-threads.ts'
 
 interface PlanOptions {
@@ -97,32 +97,28 @@ export async function planCommand(given: string | undefined, options: PlanOption
   return plans.some(({ broken }) => Object.keys(broken).length > 0) ? EXIT.violated : EXIT.holds
 }
 
-const POLICY_LEFT_OUT = 'a set-policy that is not at 0 is left out: seatrial run goes by it'
-
 async function settingOf(given: string | undefined, { members, workers, window, boot }: PlanOptions): Promise<Planned> {
   if (given !== undefined && (members ?? workers ?? window) !== undefined) {
     throw new UsageError(
       `${given} says which machines there are: --members, --workers and --window are for a cluster without a file`,
     )
   }
-  const {
-    cluster,
-    policies = [],
-    changesPolicy,
-  }: TakenApart = given === undefined ? { cluster: clusterWith(members, workers, window) } : await takenApart(given)
-  const { topology, tuning: own, limits }: OwnCluster = cluster
+  const { cluster, policies, others } =
+    given === undefined ? withoutSteps(clusterWith(members, workers, window)) : await takenApart(given)
+  const { topology, tuning: own, limits } = cluster
   refuse(given ?? '', channelSlips(topology, CHANNEL_ORDER))
   const remarks = [
     ...remarksOn({ topology, limits }),
     ...policies
       .filter(({ track }) => topology.machines.every(({ channel }) => channel !== track))
       .map(({ track }) => `no machine follows ${track}: its policy changes nothing`),
-    ...(changesPolicy ? [POLICY_LEFT_OUT] : []),
     ...(boot !== undefined && topology.machines.some(({ bootMs }) => bootMs !== undefined)
       ? ['--boot is not for machines that have boots of their own']
       : []),
   ]
   for (const remark of remarks) warn(`${paint.yellow('mind')}     ${remark}`)
+  const settings = settingsAmong(others)
+  if (settings) warn(`${paint.yellow('left out')} ${settings} among its steps: seatrial run goes by them`)
   const realistic = hasUpdates(topology) ? REALISTIC_UPDATES : REALISTIC
   const paced = own ? pacedFor(own, realistic) : realistic
   const tuning = hasFleet(topology) ? fleetTimes(paced) : paced

@@ -6,14 +6,8 @@ import { violatedBy } from '../../harness/judge.ts'
 import { Orders } from '../../harness/orders.ts'
 import type { Event } from '../../history/event.ts'
 import { semaphoreConsistent } from '../../invariants/locks/semaphore-consistent.ts'
-import type { Topology } from '../../machine/topology.ts'
-import { LEISURELY, QUICK_FLEET, QUICK_UPDATES, REALISTIC_FLEET, REALISTIC_UPDATES } from '../../machine/tuning.ts'
-import type { Tuning } from '../../machine/tuning.ts'
 import { describeEvent } from '../../reporting/event-words.ts'
 import { clock } from '../../reporting/time-words.ts'
-import { parseSchedule } from '../../schedule/codec.ts'
-import { stepsFor } from '../../schedule/own-policy.ts'
-import type { Schedule } from '../../schedule/schedule.ts'
 import type { Addresses } from '../../worlds/docker/trial/addresses.ts'
 import type { ExitCode } from '../exit.ts'
 import { Interrupt } from '../interrupt.ts'
@@ -22,17 +16,10 @@ import { recordRun } from '../record-run.ts'
 import { show } from '../show.ts'
 import { progress } from '../progress.ts'
 import { paint, print, warn } from '../terminal.ts'
-import { clusterOf } from '../topologies.ts'
 import { listenOf } from './serving.ts'
+import { PACES, upCluster } from './up-cluster.ts'
 import { ControlServer } from './up-control-server.ts'
 import { UpPorts } from './up-ports.ts'
-
-const PACES: Readonly<Record<string, Tuning>> = {
-  leisurely: LEISURELY,
-  // images of one's own are pulled at their own pace, and machines wait for the apps for a third of this
-  quick: { ...QUICK_UPDATES, settleMs: LEISURELY.settleMs, fleet: QUICK_FLEET },
-  realistic: { ...REALISTIC_UPDATES, fleet: REALISTIC_FLEET },
-}
 
 const PAST_ORDERS =
   "what locksmithctl or etcdctl has written to the lock cannot be told from a machine's mistake: order it with seatrial play set-max, or unlock"
@@ -65,10 +52,11 @@ export const upOptions = (command: Command): Command =>
 export async function upCommand(options: UpOptions): Promise<ExitCode> {
   const { listen, platform: platformPath, out } = options
   const platform = await loadPlatform(platformPath)
-  const { topology, limits } = await clusterOf(options.topology)
-  const schedule = scheduleOf(topology, options)
+  const { schedule, first, leftOut, shut } = await upCluster(options.topology, options.pace)
+  for (const what of leftOut) warn(`${paint.yellow('left out')} ${what}`)
+  if (shut !== undefined) warn(`${paint.yellow('mind')}     ${shut}`)
   const orders = new Orders()
-  for (const step of stepsFor(limits)) orders.add(step)
+  for (const step of first) orders.add(step)
   using interrupt = new Interrupt()
   const line = progress('bringing the cluster up', false)
   let addresses: Addresses = { machines: [] }
@@ -106,13 +94,6 @@ export async function upCommand(options: UpOptions): Promise<ExitCode> {
   }
 }
 
-function scheduleOf(topology: Topology, { topology: named, pace }: UpOptions): Schedule {
-  const tuning = PACES[pace] as Tuning // the choices are its keys
-  const name = `up-${named.replace(/^.*[\\/]/, '').replace(/\.json$/, '')}`
-  const schedule: Schedule = { seatrial: 'schedule', version: 1, name, seed: 1, topology, tuning, steps: [] }
-  return parseSchedule(JSON.stringify(schedule)) // a cluster of one's own may lack what these times are for
-}
-
 const lineOf = (event: Event, text = describeEvent(event)): string => `${paint.dim(clock(event.at))}  ${text}`
 
 /** The events that are printed. The history has all of them. */
@@ -135,8 +116,13 @@ function* welcome(url: string, { machines, updates }: Addresses): Generator<stri
   for (const [id = '', ...where] of rows) yield `  ${id.padEnd(10)}${where.map((each) => each.padEnd(31)).join(' ')}`
   if (updates !== undefined) yield `  ${'updates'.padEnd(10)}${updates}`
   yield `  ${'all of it'.padEnd(10)}${url}   (whichever machine answers: /app, /app/PORT, /fleet/v1, /admin)`
-  yield `  Try       npx seatrial fleetctl --endpoint ${url} list-machines`
-  yield `            npx seatrial play publish version=1.1.0 channel=alpha${at(url)}`
+  const step = updates === undefined ? `ask-reboot machine=${machines[0]?.id}` : 'publish version=1.1.0 channel=alpha'
+  const commands = [
+    ...(machines.some(({ fleet }) => fleet !== undefined) ? [`fleetctl --endpoint ${url} list-machines`] : []),
+    `play ${step}${at(url)}`,
+  ]
+  for (const [index, command] of commands.entries())
+    yield `  ${(index === 0 ? 'Try' : '').padEnd(10)}npx seatrial ${command}`
 }
 
 const at = (url: string): string => (url.endsWith(`127.0.0.1:${UP_PORT}`) ? '' : ` --at ${url}`)
