@@ -1,7 +1,8 @@
 // How the image of a service is built.
 
 import { type Context, pathOf } from './context.ts'
-import type { Field } from './field.ts'
+import { Field } from './field.ts'
+import { inLongForm } from './forms.ts'
 import type { Build } from './project.ts'
 import { valuesOf } from './variables.ts'
 
@@ -18,21 +19,27 @@ export function buildOf(field: Field | undefined, context: Context): Build | und
       context.note(inner.place, `${inner.name} is left out: a Dockerfile that needs it will not build`)
     }
   }
-  const folder = field.get('context')
   return {
-    context: folder ? folderOf(folder, context) : pathOf(field, context, '.'),
+    context: folderOf(field.get('context') ?? field, context),
     dockerfile: field.get('dockerfile')?.text() ?? PLAIN.dockerfile,
     inline: field.get('dockerfile_inline')?.text(),
     args: valuesOf(field.get('args'), context),
     target: field.get('target')?.text(),
     network: field.get('network')?.text(),
     labels: valuesOf(field.get('labels'), context),
-    extraHosts: [...(field.get('extra_hosts')?.pairs(':') ?? [])].map(([name, address]) => `${name}:${address}`),
+    extraHosts: hostsOf(field.get('extra_hosts')),
     noCache: field.get('no_cache')?.flag() ?? false,
   }
 }
 
 const PLAIN = { dockerfile: 'Dockerfile', args: {}, labels: {}, extraHosts: [], noCache: false }
+
+function hostsOf(field: Field | undefined): readonly string[] {
+  const hosts = field && new Field(field.name, inLongForm(field.tree, 'extra_hosts'))
+  return (hosts?.entries() ?? []).flatMap(([name, addresses]) =>
+    addresses.texts().map((address) => `${name}:${address}`),
+  )
+}
 
 function folderOf(field: Field, context: Context): string {
   const text = field.text('a folder')

@@ -20,6 +20,8 @@ interface EnvFile {
 
 /** The blanks before a name may be a byte order mark. */
 const LINE = /^\s*(?:export\s+)?([^\s=:#'"][^\s=:]*)\s*(?:[=:]\s*(.*))?$/
+/** After the quote that ends a value: nothing, a comment, or the next variable. */
+const AFTER_QUOTE = /^\s*(?:$|#|(?:export\s+)?[\p{L}\d_.[\]-]+\s*(?:$|[=:]))/u
 const ESCAPES: Readonly<Record<string, string>> = {
   a: '\u0007',
   b: '\b',
@@ -45,6 +47,22 @@ export function readEnvFile(file: string, among: Among, context: Pick<Context, '
   return values
 }
 
+/**
+ * One with `format: raw`, where all after the `=` is the value.
+ * @throws ComposeInvalid
+ */
+export function readRawEnvFile(file: string, { known, earlier }: Among, { files }: Pick<Context, 'files'>): Variables {
+  const values: Record<string, string | undefined> = {}
+  for (const [at, line] of (files.read(file) ?? '').split(/\r\n|\n/).entries()) {
+    if (/^\s*(?:#|$)/.test(line)) continue
+    const [, name, value] = /^\s*([^\s=]+)(?:=(.*))?$/s.exec(line) ?? []
+    if (name === undefined)
+      throw new ComposeInvalid({ source: { file, folder: '' }, line: at + 1 }, 'expected NAME=value')
+    values[name] = value ?? known[name] ?? earlier[name] ?? values[name]
+  }
+  return values
+}
+
 function parse(text: string, { known, earlier }: Among): EnvFile {
   const values: Record<string, string | undefined> = {}
   const lines = text.split(/\r\n|\n|\r/)
@@ -57,26 +75,33 @@ function parse(text: string, { known, earlier }: Among): EnvFile {
     if (filled.problem !== undefined) wrong(filled.problem)
     return filled.text
   }
+  /** @returns what stands after it in its last line, for what is in quotes may go on for several */
+  const takeQuoted = (name: string, value: string, quote: string): string => {
+    let text = value
+    let last = at
+    let inner = quoted(text, quote)
+    while (inner === undefined && last + 1 < lines.length) {
+      last += 1
+      text += `\n${lines[last] ?? ''}`
+      inner = quoted(text, quote)
+    }
+    if (inner === undefined) wrong(`no ${quote} ends the value`)
+    else values[name] = quote === "'" ? inner.replaceAll("\\'", "'") : fill(unescaped(inner))
+    at = last
+    const rest = text.slice((inner?.length ?? 0) + 2)
+    if (!AFTER_QUOTE.test(rest))
+      wrong(`the value goes on after the ${quote} that ends it: write \\${quote} for one in it`)
+    return rest
+  }
   for (; at < lines.length && !problem; at += 1) {
-    const line = lines[at] ?? ''
-    if (/^\s*(?:#|$)/.test(line)) continue
-    const [, name, value] = LINE.exec(line) ?? []
-    const quote = /^['"]/.exec(value ?? '')?.[0]
-    if (name === undefined) wrong('expected NAME=value')
-    else if (value === undefined) values[name] = known[name] ?? earlier[name]
-    else if (quote === undefined) values[name] = fill(value.replace(/\s+#.*$/, '').trimEnd())
-    else {
-      // what is in quotes may go on for several lines
-      let inner = quoted(value, quote)
-      let last = at
-      for (let text = value; inner === undefined && last + 1 < lines.length;) {
-        last += 1
-        text += `\n${lines[last] ?? ''}`
-        inner = quoted(text, quote)
-      }
-      if (inner === undefined) wrong(`no ${quote} ends the value`)
-      else values[name] = quote === "'" ? inner.replaceAll("\\'", "'") : fill(unescaped(inner))
-      at = last
+    for (let rest = lines[at] ?? ''; !problem && !/^\s*(?:#|$)/.test(rest);) {
+      const [, name, value] = LINE.exec(rest) ?? []
+      const quote = /^['"]/.exec(value ?? '')?.[0]
+      rest = ''
+      if (name === undefined) wrong('expected NAME=value')
+      else if (value === undefined) values[name] = known[name] ?? earlier[name] ?? values[name]
+      else if (quote === undefined) values[name] = fill(value.replace(/ #.*$/, '').trimEnd())
+      else rest = takeQuoted(name, value, quote)
     }
   }
   return { values, problem, unset }
@@ -92,4 +117,7 @@ function quoted(text: string, quote: string): string | undefined {
 }
 
 /** Any other backslash stays, as in a pattern or a path of Windows. */
-const unescaped = (text: string): string => text.replaceAll(/\\(.)/gs, (both, char: string) => ESCAPES[char] ?? both)
+const unescaped = (text: string): string =>
+  text.replaceAll(/\\(?:0([0-3][0-7]{2})|(.))/gs, (both, octal: string | undefined, char: string) =>
+    octal === undefined ? (ESCAPES[char] ?? both) : String.fromCodePoint(Number.parseInt(octal, 8)),
+  )

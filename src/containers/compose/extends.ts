@@ -2,27 +2,30 @@
 
 import { type Context, pathOf } from './context.ts'
 import { Field } from './field.ts'
-import { merge } from './merge.ts'
-import type { Tree } from './tree.ts'
+import { noteUnknown } from './left-out.ts'
+import { merge, settled } from './merge.ts'
+import { type Tree, without } from './tree.ts'
 
 /** @returns what is in the file; undefined: there is no such file */
 export type ReadFile = (path: string) => Tree | undefined
 
-/**
- * The service with all that it takes over.
- * @param services of the file in which it is
- */
-export function extended(service: Field, services: Field, read: ReadFile, context: Context, level = 0): Field {
+/** Where a service is looked for that is named without a file: in the first of them that has it. */
+type Among = readonly (Field | undefined)[]
+
+/** The service with all that it takes over, and without its `extends`. */
+export function extended(service: Field, among: Among, read: ReadFile, context: Context, level = 0): Tree {
   const from = service.get('extends')
-  if (from === undefined) return service
+  if (from === undefined) return service.tree
   if (level > 20) from.refuse('leads back to itself')
   const isLong = from.kind === 'mapping'
+  if (isLong) noteUnknown(from, 'service file', context)
   const named = (isLong ? from.get('service') : from) ?? from.fail('one with a service')
   const file = isLong ? from.get('file') : undefined
-  const others = file ? servicesOf(file, read, context) : services
-  const base = others.get(named.text()) ?? named.fail(`a service of ${file?.text() ?? 'this file'}`)
-  const whole = extended(base, others, read, context, level + 1)
-  return new Field(service.name, merge(whole.tree, service.tree))
+  const others = file ? [servicesOf(file, read, context)] : among
+  const base =
+    others.map((services) => services?.get(named.text())).find((found) => found !== undefined) ??
+    named.fail(`a service of ${file?.text() ?? 'this file'}`)
+  return merge(settled(extended(base, others, read, context, level + 1)), without(service.tree, 'extends'))
 }
 
 function servicesOf(file: Field, read: ReadFile, context: Context): Field {

@@ -30,9 +30,9 @@ export class Field {
     return tree === undefined || tree.kind === 'nothing' ? undefined : this.#inner(key, tree)
   }
 
-  /** Also those without a value, but not those that an override has reset. */
+  /** Also those without a value. */
   entries(): readonly (readonly [string, Field])[] {
-    return [...this.#entries()].flatMap(([key, tree]) => (tree.tag === 'reset' ? [] : [[key, this.#inner(key, tree)]]))
+    return [...this.#entries()].map(([key, tree]) => [key, this.#inner(key, tree)])
   }
 
   /** Where one is expected that may be written without its list. */
@@ -44,6 +44,11 @@ export class Field {
 
   text(expected = 'a text'): string {
     return this.tree.kind === 'text' ? this.tree.text : this.fail(expected)
+  }
+
+  /** As it stands in the file, where Compose would make another text of it. */
+  get written(): string | undefined {
+    return this.tree.kind === 'text' ? this.tree.written : undefined
   }
 
   texts(): readonly string[] {
@@ -95,7 +100,12 @@ export class Field {
   /** A mapping, or a list of `NAME=value`. A name without a value has none. */
   pairs(separator = '='): ReadonlyMap<string, string | undefined> {
     if (this.kind === 'mapping') {
-      return new Map(this.entries().map(([key, field]) => [key, field.kind === 'nothing' ? undefined : field.text()]))
+      return new Map(
+        this.entries().map(([key, field]) => [
+          key,
+          field.kind === 'nothing' ? undefined : (field.written ?? field.text()),
+        ]),
+      )
     }
     return new Map(
       this.items().map((item): readonly [string, string | undefined] => {

@@ -60,7 +60,7 @@ function expression(inner: string, variables: Variables, onUnset: (name: string)
   const [, name = '', operator, operand = ''] = /^([A-Za-z_]\w*)(?:(:?[-?+])(.*))?$/s.exec(inner) ?? []
   if (name === '') throw new Missing(`\${${inner}} is no variable; write $$ for a $ that is meant`)
   if (operator === undefined) return valueOf(name, variables, onUnset)
-  const value = variables[name]
+  const value = own(variables, name)
   const has = value !== undefined && (value !== '' || !operator.startsWith(':'))
   const other = (): string => fill(operand, variables, onUnset)
   if (operator.endsWith('+')) return has ? other() : ''
@@ -69,8 +69,12 @@ function expression(inner: string, variables: Variables, onUnset: (name: string)
   throw new Missing(`the variable ${name} has to be set${operand === '' ? '' : `: ${other()}`}`)
 }
 
+/** Not what every object has, such as `constructor`. */
+const own = (variables: Variables, name: string): string | undefined =>
+  Object.hasOwn(variables, name) ? variables[name] : undefined
+
 function valueOf(name: string, variables: Variables, onUnset: (name: string) => void): string {
-  const value = variables[name]
+  const value = own(variables, name)
   if (value === undefined) onUnset(name)
   return value ?? ''
 }

@@ -50,13 +50,42 @@ const INNER: Readonly<Record<string, string>> = {
   'depends_on.*': 'condition required restart',
   'ports.*': 'name mode host_ip target published protocol app_protocol',
   'volumes.*': 'type source target read_only consistency bind volume tmpfs image',
+  'volumes.*.bind': 'propagation create_host_path recursive selinux',
+  'volumes.*.volume': 'labels nocopy subpath',
+  'volumes.*.tmpfs': 'size mode',
+  'networks.*':
+    'aliases interface_name ipv4_address ipv6_address link_local_ips mac_address driver_opts priority gw_priority',
+  'secrets.*': 'source target uid gid mode',
+  'configs.*': 'source target uid gid mode',
+  'env_file.*': 'path required format',
+  'ulimits.*': 'soft hard',
 }
 
 const TOP = 'version name include services networks volumes secrets configs models'
 
-export const noteUnknownAtTop = (root: Field, context: Context): void => noteUnknown(root, TOP, context)
+/** The same of what stands beside the services. */
+const BESIDE: Readonly<Record<string, string>> = {
+  'networks.*': 'name driver driver_opts ipam external internal enable_ipv4 enable_ipv6 attachable labels',
+  'networks.*.ipam': 'driver config options',
+  'networks.*.ipam.config.*': 'subnet ip_range gateway aux_addresses',
+  'volumes.*': 'name driver driver_opts external labels',
+  'secrets.*': 'name file environment content external labels driver driver_opts template_driver',
+  'configs.*': 'name file environment content external labels template_driver',
+}
 
-function noteUnknown(mapping: Field, fields: string, { note }: Context): void {
+export function noteUnknownAtTop(root: Field, context: Context): void {
+  noteUnknown(root, TOP, context)
+  noteUnknownBelow(root, BESIDE, context)
+}
+
+function noteUnknownBelow(field: Field, known: Readonly<Record<string, string>>, context: Context): void {
+  for (const [path, fields] of Object.entries(known)) {
+    for (const mapping of mappingsAt(field, path.split('.'))) noteUnknown(mapping, fields, context)
+  }
+}
+
+/** @param fields all that it may have, with blanks between them */
+export function noteUnknown(mapping: Field, fields: string, { note }: Context): void {
   const names = fields.split(' ')
   for (const [key, field] of mapping.entries()) {
     if (names.includes(key) || key.startsWith('x-')) continue
@@ -80,15 +109,14 @@ export function noteLeftOut(service: Field, context: Context): void {
     const means = MEANS[key] ?? `no field of a service is called so${hintAt(key, [...READ])}`
     note(field.place, `${field.name} is left out: ${means}`)
   }
-  for (const [path, fields] of Object.entries(INNER)) {
-    for (const mapping of mappingsAt(service, path.split('.'))) noteUnknown(mapping, fields, context)
-  }
+  noteUnknownBelow(service, INNER, context)
   const devices = service.get('deploy')?.get('resources')?.get('reservations')?.get('devices')
   if (devices) note(devices.place, `${devices.name} is left out: the service runs without them`)
 }
 
-function hintAt(typed: string, names: readonly string[]): string {
-  const like = names.find((name) => isLike(typed, name))
+export function hintAt(typed: string, names: readonly string[]): string {
+  const like =
+    names.find((name) => isLike(typed.toLowerCase(), name.toLowerCase())) ?? names.find((name) => name === `${typed}es`)
   return like === undefined ? '' : `, is it ${like}?`
 }
 

@@ -117,7 +117,7 @@ test.each([
     ],
     networks: [{ name: 'back' }],
     volumes: [{ name: 'data' }],
-    notes: [],
+    notes: [expect.stringContaining('names no profile of theirs: extra (more)')],
   })
   const more = read(
     { '/shop/compose.yaml': text },

@@ -1,17 +1,17 @@
 // Reads compose files by the Compose Specification. Start here.
 
 import type { Context, HostFiles } from './context.ts'
-import { extended } from './extends.ts'
 import { Field } from './field.ts'
 import type { Variables } from './interpolate.ts'
 import { noteUnknownAtTop } from './left-out.ts'
 import { linksOf, withAliases } from './links.ts'
-import { fileAt, load, variablesIn } from './load.ts'
+import { load, nameIn, variablesIn } from './load.ts'
 import { ordered } from './order.ts'
 import type { Project, Service } from './project.ts'
 import { networksOf, volumesOf } from './resources.ts'
 import { serviceOf } from './service.ts'
 import { ComposeInvalid } from './tree.ts'
+import { inProfiles, noteUnreadFiles } from './unread.ts'
 
 export { ComposeInvalid }
 export type { HostFiles } from './context.ts'
@@ -31,7 +31,7 @@ export function readProject({ paths, files, variables: given, profiles = [] }: R
   const folder = files.resolve(paths[0], '..')
   const notes = new Set<string>()
   const keep: Context['note'] = ({ source, line }, text) => void notes.add(`${source.file}, line ${line}: ${text}`)
-  const found = variablesIn([files.resolve(folder, '.env')], given, { files, note: keep })
+  const found = variablesIn(envFilesOf(folder, given, files), given, { files, note: keep })
   const folderName = folder.split(/[\\/]/).findLast((part) => part !== '') ?? ''
   const nameWith = (written: string | undefined): string =>
     plain(found['COMPOSE_PROJECT_NAME'] || written || folderName)
@@ -41,16 +41,13 @@ export function readProject({ paths, files, variables: given, profiles = [] }: R
     note,
   })
   // the project's name is a variable too, so it is read first
-  const first = load(
-    paths,
-    folder,
-    context(nameWith(undefined), () => {}),
-  )
-  const name = nameWith(new Field('', first).get('name')?.text())
+  const unnamed = context(nameWith(undefined), () => {})
+  const name = nameWith(nameIn(paths, folder, unnamed))
   const reading = context(name, keep)
+  noteUnreadFiles(paths, folder, reading)
   const root = new Field('', load(paths, folder, reading))
   const wanted = [...profiles, ...(found['COMPOSE_PROFILES'] ?? '').split(',')].map((profile) => profile.trim())
-  const services = servicesOf(root, new Set(wanted), reading)
+  const services = servicesOf(root, wanted.filter(Boolean), reading)
   return {
     name,
     services,
@@ -60,26 +57,35 @@ export function readProject({ paths, files, variables: given, profiles = [] }: R
   }
 }
 
-function servicesOf(root: Field, profiles: ReadonlySet<string>, context: Context): readonly Service[] {
+/** `.env`, unless whoever starts it names others, which are seen from where they are, or wants none. */
+function envFilesOf(folder: string, given: Variables, files: HostFiles): readonly string[] {
+  const named = (given['COMPOSE_ENV_FILES'] ?? '').split(',').flatMap((path) => (path ? files.resolve('.', path) : []))
+  const missing = named.find((path) => files.kindOf(path) !== 'file')
+  if (missing !== undefined) throw new ComposeInvalid(missing, 'there is no such file, and COMPOSE_ENV_FILES names it')
+  const wantsNone = /^(?:1|t|true)$/i.test(given['COMPOSE_DISABLE_ENV_FILE'] ?? '')
+  return named.length > 0 || wantsNone ? named : [files.resolve(folder, '.env')]
+}
+
+function servicesOf(root: Field, profiles: readonly string[], context: Context): readonly Service[] {
   const all = root.get('services')
   if (all === undefined) {
     throw new ComposeInvalid(root.place, 'this file has no services:, below which each service has its name')
   }
   noteUnknownAtTop(root, context)
-  const read = (path: string) => fileAt(path, context.files.resolve(path, '..'), context)
-  const running = all.entries().flatMap(([name, field]) => {
-    const whole = extended(field, all, read, context)
-    const own = whole.get('profiles')?.texts() ?? []
-    const runs = own.length === 0 || profiles.has('*') || own.some((profile) => profiles.has(profile))
-    return runs ? [{ name, whole }] : []
-  })
-  const links = running.flatMap(({ whole }) => linksOf(whole))
-  const enabled = running.map(({ name, whole }) => serviceOf(name, whole, root, context))
+  const running = inProfiles(all, profiles, context)
+  const links = running.flatMap(([, field]) => linksOf(field))
+  const enabled = running.map(([name, field]) => withEachPortOnce(serviceOf(name, field, root, context)))
   if (!enabled.some(({ copies }) => copies > 0)) {
     return all.refuse('has none that runs: look at their profiles and replicas')
   }
   return ordered(withAliases(enabled, links, context), all)
 }
+
+/** One port has many spellings, and may be in a range too: only what is read of them tells that two are one. */
+const withEachPortOnce = (service: Service): Service => ({
+  ...service,
+  ports: [...new Map(service.ports.map((port) => [`${port.host}:${port.container}/${port.protocol}`, port])).values()],
+})
 
 /** As Compose makes a name of any text. */
 const plain = (text: string): string =>

@@ -3,6 +3,7 @@
 
 import { isAlias, isMap, isScalar, isSeq, LineCounter, parseAllDocuments, type Document, type Pair } from 'yaml'
 import { interpolate, type Variables } from './interpolate.ts'
+import { type ScalarText, scalarText } from './scalar.ts'
 
 /** A file, and the folder to which its paths are relative. */
 export interface Source {
@@ -22,13 +23,21 @@ export type Tree = Place & {
   /** What it does to the value that it overrides, if anything but the usual. */
   readonly tag?: 'reset' | 'override'
 } & (
-    | { readonly kind: 'text'; readonly text: string; readonly isNumber?: boolean }
+    | ({ readonly kind: 'text' } & ScalarText)
     | { readonly kind: 'nothing' }
     | { readonly kind: 'list'; readonly items: readonly Tree[] }
     | { readonly kind: 'mapping'; readonly entries: ReadonlyMap<string, Tree> }
   )
 
-export type Mapping = Extract<Tree, { readonly kind: 'mapping' }>
+/** A mapping without these keys. */
+export const without = (tree: Tree, ...keys: readonly string[]): Tree =>
+  tree.kind === 'mapping'
+    ? { ...tree, entries: new Map([...tree.entries].filter(([key]) => !keys.includes(key))) }
+    : tree
+
+/** A mapping with this value under its key. */
+export const having = (tree: Tree, key: string, value: Tree): Tree =>
+  tree.kind === 'mapping' ? { ...tree, entries: new Map(tree.entries).set(key, value) } : tree
 
 /** The file cannot be used. The message is one line that begins with file and line. */
 export class ComposeInvalid extends Error {
@@ -107,16 +116,14 @@ class TreeMaker {
       ...place,
       ...(tag === 'reset' || tag === 'override' ? { tag } : {}),
     }
+    if (tag === 'reset') return { ...at, kind: 'nothing' }
     if (isMap(node)) return { ...at, kind: 'mapping', entries: this.#entries(node.items, place, level) }
     if (isSeq(node)) {
       return { ...at, kind: 'list', items: node.items.map((item) => this.tree(item, place, level + 1)) }
     }
-    const value = isScalar(node) ? (node.value as string | number | bigint | boolean | null) : undefined
-    if (value === null || value === undefined) return { ...at, kind: 'nothing' }
-    // a whole number as it is written: it may be a password of twenty digits, or begin with 0
-    const written = isScalar(node) && typeof value === 'number' && /^[-+]?\d+$/.test(node.source ?? '') && node.source
-    const text = typeof value === 'string' ? value : written || octal(node) || JSON.stringify(value)
-    return { ...at, kind: 'text', text: this.#filled(text, place), isNumber: typeof value === 'number' }
+    const scalar = isScalar(node) ? scalarText(node) : undefined
+    if (scalar === undefined) return { ...at, kind: 'nothing' }
+    return { ...at, ...scalar, kind: 'text', text: this.#filled(scalar.text, place) }
   }
 
   #entries(pairs: readonly Pair[], place: Place, level: number): ReadonlyMap<string, Tree> {
@@ -124,7 +131,7 @@ class TreeMaker {
     const merged = new Map<string, Tree>()
     for (const { key, value } of pairs) {
       const at = this.#placeOf(key, place)
-      const name = isScalar(key) ? String(key.value) : undefined
+      const name = isScalar(key) ? (key.source ?? String(key.value)) : undefined
       if (name === undefined) throw new ComposeInvalid(at, 'a list or a mapping stands where a name belongs')
       const tree = { ...this.tree(value, at, level + 1), line: at.line }
       if (name !== '<<') own.set(name, tree)
@@ -147,10 +154,6 @@ class TreeMaker {
 
   #tagOf = (node: unknown): string => (isMap(node) || isSeq(node) || isScalar(node) ? (node.tag ?? '') : '')
 }
-
-/** `0o755` as `0755`, its older form: so a mode stays one. */
-const octal = (node: unknown): string | false =>
-  isScalar(node) && /^0o[0-7]+$/.test(node.source ?? '') && `0${node.source?.slice(2)}`
 
 function mergedIn(tree: Tree): readonly (readonly [string, Tree])[] {
   if (tree.kind === 'mapping') return [...tree.entries]

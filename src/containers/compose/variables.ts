@@ -1,25 +1,34 @@
 // The variables that a service gets: from the files that it names, and above them its own.
 
 import { type Context, pathOf, variablesAt } from './context.ts'
-import { readEnvFile } from './env-file.ts'
+import { readEnvFile, readRawEnvFile } from './env-file.ts'
 import type { Field } from './field.ts'
+import type { Variables } from './interpolate.ts'
 
 type Values = Readonly<Record<string, string>>
 
 export function environmentOf(service: Field, context: Context): Values {
-  const own = valuesOf(service.get('environment'), context)
+  const own = namedIn(service.get('environment'), context)
   const found = {}
   for (const field of service.get('env_file')?.items() ?? []) {
-    Object.assign(found, fileOf(field, own, found, context))
+    Object.assign(found, fileOf(field, withValues(own), found, context))
   }
-  return { ...found, ...own }
+  // one that is named without a value takes away that of a file
+  return withValues({ ...found, ...own })
 }
 
 /** One without a value has that of whoever starts the trial, or is not there. */
-export function valuesOf(field: Field | undefined, context: Context): Values {
+export const valuesOf = (field: Field | undefined, context: Context): Values => withValues(namedIn(field, context))
+
+function namedIn(field: Field | undefined, context: Context): Variables {
   if (field === undefined) return {}
+  for (const [, { name, place, written }] of field.kind === 'mapping' ? field.entries() : []) {
+    if (written === undefined) continue
+    const means = 'docker compose reads a number or a date there, and makes another text of it (put it in quotes)'
+    context.note(place, `${name} is taken as it is written: ${means}`)
+  }
   const variables = variablesAt(field, context)
-  return withValues([...field.pairs()].map(([name, value]) => [name, value ?? variables[name]]))
+  return Object.fromEntries([...field.pairs()].map(([name, value]) => [name, value ?? variables[name]]))
 }
 
 /** @param own the service's `environment` @param earlier those of its other files */
@@ -27,17 +36,14 @@ function fileOf(field: Field, own: Values, earlier: Values, context: Context): V
   const path = field.kind === 'mapping' ? (field.get('path') ?? field.fail('one with its path')) : field
   const isNeeded = field.kind !== 'mapping' || (field.get('required')?.flag() ?? true)
   const whole = pathOf(path, context)
-  const text = context.files.read(whole)
-  if (text === undefined) return isNeeded ? path.fail('a file that is there') : {}
-  if (field.kind === 'mapping' && field.get('format')?.text() === 'raw') {
-    const lines = text.split(/\r\n|\n/).filter((line) => /^[^#=]+=/.test(line))
-    return Object.fromEntries(
-      lines.map((line) => [line.slice(0, line.indexOf('=')), line.slice(line.indexOf('=') + 1)]),
-    )
-  }
+  if (context.files.kindOf(whole) === undefined) return isNeeded ? path.fail('a file that is there') : {}
+  const format = field.kind === 'mapping' ? field.get('format') : undefined
+  if (format?.text() && format.text() !== 'raw') format.fail('raw, or no format')
   const known = { ...own, ...variablesAt(field, context) }
-  return withValues(Object.entries(readEnvFile(whole, { known, earlier }, context)))
+  return withValues((format?.text() ? readRawEnvFile : readEnvFile)(whole, { known, earlier }, context))
 }
 
-const withValues = (pairs: readonly (readonly [string, string | undefined])[]): Values =>
-  Object.fromEntries(pairs.flatMap(([name, value]) => (value === undefined ? [] : [[name, value]])))
+const withValues = (variables: Variables): Values =>
+  Object.fromEntries(
+    Object.entries(variables).flatMap(([name, value]) => (typeof value === 'string' ? [[name, value]] : [])),
+  )
