@@ -6,6 +6,7 @@ import { pathToFileURL } from 'node:url'
 import { types } from 'node:util'
 import { closestName } from '../runtime/meant.ts'
 import type { Platform } from '../machine/platform.ts'
+import { misplacedServer, mistakeInPrograms } from '../machine/programs.ts'
 import { reference } from '../machine/reference.ts'
 import { UsageError } from './exit.ts'
 import { checkedPieces } from './own-pieces.ts'
@@ -45,7 +46,12 @@ const NO_PLATFORM = 'is no platform, expected an object with name, proveBoot and
 /** What types would tell, where nobody checks them. Undefined: nothing. */
 export function mistakeIn(platform: Platform): string | undefined {
   if (!isPlatform(platform)) return `this ${NO_PLATFORM}`
-  return mistakeAmong(platform, { ...reference, programs: undefined }) ?? mistakeAmong(platform.fleet, reference.fleet)
+  return (
+    mistakeAmong(platform, { ...reference, programs: undefined }) ??
+    mistakeAmong(platform.fleet, reference.fleet) ??
+    mistakeInPrograms(platform.programs) ??
+    misplacedServer(platform)
+  )
 }
 
 const lettersOf = (name: string): string => (name.toLowerCase().match(/[a-z\d]/g) ?? []).toSorted().join('')
