@@ -3,9 +3,10 @@ import { machineOf } from '../../machine/topology.ts'
 import { type Boot, everyBootOf, runs } from '../history/boots.ts'
 import { configurationsOf } from '../history/configurations.ts'
 import { type Grant, grantsOf } from './instances.ts'
-import { type Invariant, each } from '../invariant.ts'
+import { type Invariant, each, violated } from '../invariant.ts'
 import { clock } from '../history/clock.ts'
 import { catalogueAt, mayOffer } from './releases.ts'
+import { strayOffer } from './their-offers.ts'
 import type { View } from '../history/view.ts'
 
 /** A fallback is not judged again: its release was judged when it first booted there. */
@@ -16,6 +17,8 @@ export const channelVersion: Invariant = {
   nature: 'safety',
   cases: 'update',
   judge(view) {
+    const stray = strayOffer(view)
+    if (stray) return violated(stray)
     const updated = everyBootOf(view).filter(({ event, fresh }) => event.payload !== null && fresh)
     return each(updated, (boot) => {
       const wrong = notOffered(view, boot)

@@ -20,10 +20,18 @@ export const checksAnswered: Invariant = {
   judge: (view) =>
     each(undisturbed(view), ({ machine, result, why = result, at, id }) => {
       if (result !== 'no-answer' && why !== APP_STATUS.internal) return undefined
-      const says = `${machine} asked for updates and had no answer at ${clock(at)}, though nothing disturbed the cluster: ${why}.`
+      const calm = `at ${clock(at)}, though nothing disturbed the cluster: ${why}.`
+      const says =
+        result === 'no-answer' && eventsOf(view, 'updates.on-trial').length > 0
+          ? `${machine} could not check for updates ${calm} ${EITHER}`
+          : `${machine} asked for updates and had no answer ${calm}`
       return { says, at, events: [id] }
     }),
 }
+
+/** The history does not tell which, and somebody else's server may well treat the two differently. */
+const EITHER =
+  'That happened to the check, or to the report of events before it: a machine does not ask until that is heard.'
 
 /** The checks of the cluster's own server that began and ended in calm: before it asks, a machine reports. */
 const undisturbed = (view: View): readonly EventOf<'update.checked'>[] =>

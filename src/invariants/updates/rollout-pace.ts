@@ -5,6 +5,7 @@ import { startOf } from '../../machine/window.ts'
 import type { Instance } from '../../updates/rollout/instance.ts'
 import { type Policy, UNLIMITED } from '../../updates/rollout/policy.ts'
 import { instancesOf } from './instances.ts'
+import { mayHoldBack } from './their-pace.ts'
 import { eventsOf } from '../history/kinds.ts'
 import { memoised } from '../history/memo.ts'
 import { toleratedMs } from '../history/settling.ts'
@@ -45,10 +46,10 @@ export const paceOf = (view: View, track: string): Pace => paces(view).get(track
 
 /** Whether the policy's limits hold the machine back, or did so until shortly before `until`. */
 export function isHeldBack(view: View, policy: Policy, track: string, machine: MachineId, until: number): boolean {
+  if (eventsOf(view, 'updates.on-trial').length > 0) return mayHoldBack(view, policy, track, machine, until)
   const { maxUpdatesPerPeriod, safeMode, periodMs, updateTimeoutMs } = policy
   const { instances, underWay, movedAt } = paceOf(view, track)
   if (maxUpdatesPerPeriod >= UNLIMITED && !safeMode) return false
-  if (eventsOf(view, 'updates.on-trial').length > 0) return true // only that server knows whom it has given a place
   const max = safeMode ? 1 : maxUpdatesPerPeriod
   const now = startOf(view.startsAt) + until
   const own = instances.get(machine)

@@ -3,10 +3,11 @@
 
 import type { EventOf } from '../../history/event.ts'
 import { startOf } from '../../machine/window.ts'
-import { groupOf } from '../../updates/rollout/catalogue.ts'
+import { channelOf, groupOf } from '../../updates/rollout/catalogue.ts'
 import type { Policy } from '../../updates/rollout/policy.ts'
 import { clock } from '../history/clock.ts'
-import { eventsOf } from '../history/kinds.ts'
+import { heardBy } from '../history/clock-slack.ts'
+import { eventsAmong, eventsOf } from '../history/kinds.ts'
 import type { View } from '../history/view.ts'
 import { type Counted, each } from '../invariant.ts'
 import { isAtOffice } from '../rules/hours.ts'
@@ -16,12 +17,12 @@ type Granted = EventOf<'rollout.granted'>
 
 const askedAt = ({ at, tookMs = 0 }: Granted | EventOf<'updates.told'>): number => at - tookMs
 
-/** What is in progress is known to the server alone, so of its limits only that of a period is counted. */
+/** What is in progress is known to the server alone, so of its limits only that of a period is counted, and safe mode's first. */
 export function theirRate(view: View): Counted {
   const grants = eventsOf(view, 'rollout.granted')
   return each(grants, (granted) => {
     const policy = policyAt(view, granted)
-    const why = policy && excess(view, policy, granted, grants)
+    const why = policy && (excess(view, policy, granted, grants) ?? beforeFirstTry(view, policy, granted, grants))
     if (why === undefined) return undefined
     const { machine, track, version, at, id } = granted
     return { says: `${machine} of ${track} was given ${version} at ${clock(at)}, though ${why}.`, at, events: [id] }
@@ -52,4 +53,32 @@ function excess(view: View, policy: Policy, granted: Granted, grants: readonly G
   recent.delete(granted.machine)
   if (recent.size < max) return undefined
   return `the limit was ${max}, and ${recent.size} had been given one within the ${periodMs} ms before`
+}
+
+/** In safe mode a channel's release goes to one machine first. */
+function beforeFirstTry(view: View, policy: Policy, granted: Granted, grants: readonly Granted[]): string | undefined {
+  const { machine, track, version, revision } = granted
+  const catalogue = policy.safeMode ? catalogueAt(view, revision) : undefined
+  if (!catalogue || channelOf(catalogue, groupOf(catalogue, track)?.channel ?? '')?.version !== version)
+    return undefined
+  const before = grants.filter((other) => other.track === track && other.version === version && other.at <= granted.at)
+  const [first] = before
+  if (first === undefined || first.machine === machine || first.at >= askedAt(granted)) return undefined
+  if (granted.at - askedAt(first) > policy.updateTimeoutMs) return undefined
+  if (before.some((other) => other !== granted && mayHaveEnded(view, other, heardBy(view, granted.at))))
+    return undefined
+  return `in safe mode the limit was 1 until one machine had tried it, and ${first.machine} was still at it, since ${clock(first.at)}`
+}
+
+/** Whether the machine has done anything by then that a server could take for the end of its update, well or not. */
+function mayHaveEnded(view: View, { machine, version, at }: Granted, until: number): boolean {
+  const kinds = ['boot.slot', 'machine.configured', 'update.failed', 'update.refused', 'update.checked'] as const
+  return eventsAmong(view, ...kinds).some((event) => {
+    if (event.machine !== machine || event.at < at || event.at > until) return false
+    if (event.kind !== 'update.checked') return true
+    const { result, why } = event
+    return result === 'update'
+      ? event.version !== version || why !== undefined
+      : result === 'invalid' || result === 'no-update'
+  })
 }
