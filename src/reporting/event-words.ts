@@ -49,7 +49,7 @@ function wordsFor(event: Event): string {
     case 'fleetlock.on-trial':
       return `the FleetLock server is ${event.program}`
     case 'fleetlock.answered':
-      return `the FleetLock server ${event.status === null ? 'does not answer' : `answers ${event.status} to`} ${event.by}'s ${event.operation}${inGroup(event.group)}`
+      return `the FleetLock server ${event.status === null ? 'does not answer' : `answers ${event.status} to`} ${event.by}'s ${event.operation}${inGroup(event.group)}${event.operation === 'pre-reboot' && event.status === 200 ? ': it grants a slot' : ''}`
     case 'boot.started':
       return `${event.machine} begins boot ${event.boot}`
     case 'boot.good':
@@ -66,6 +66,9 @@ function wordsFor(event: Event): string {
     case 'call.repeated':
       return `${event.machine} has made the same call ${event.times} times within ${event.withinMs} ms: ${event.call}`
     case 'reboot.started':
+      // a FleetLock server names no revision, so the event does not tell whether the machine has a slot
+      if (event.strategy === 'fleetlock' && event.revision === null)
+        return `${event.machine} begins to reboot (fleetlock)`
       return `${event.machine} begins to reboot (${event.strategy}${event.revision === null ? ', without a lock' : `, lock seen at revision ${event.revision}`})`
     case 'boot.slot':
       return `${event.machine} boots slot ${event.slot}: ${event.version}`

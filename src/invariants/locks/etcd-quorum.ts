@@ -1,6 +1,6 @@
 import { majorityOf, membersOf } from '../../machine/topology.ts'
 import { type Invariant, each } from '../invariant.ts'
-import { sinceWhen, underWay } from './overlap.ts'
+import { evidenceOf, sinceWhen, underWay } from './overlap.ts'
 
 /** Members that a fault took down are not counted: the promise is about what the system does to itself. */
 export const etcdQuorum: Invariant = {
@@ -20,7 +20,7 @@ export const etcdQuorum: Invariant = {
       return {
         says: `Voluntary reboots left ${members.length - down.length} of ${members.length} etcd members, below the majority of ${majorityOf(members.length)}: ${sinceWhen(down)}.${apart}`,
         at: reboot.started.at,
-        events: down.map((each) => each.started.id),
+        events: evidenceOf(view, down),
       }
     })
   },

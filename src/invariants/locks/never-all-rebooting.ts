@@ -1,5 +1,5 @@
 import { type Invariant, each } from '../invariant.ts'
-import { sinceWhen, underWay } from './overlap.ts'
+import { evidenceOf, sinceWhen, underWay } from './overlap.ts'
 import { groupsOf } from '../../machine/topology.ts'
 
 /** A cluster or a group of one machine is left out: it cannot reboot without all of it rebooting. */
@@ -27,7 +27,7 @@ export const neverAllRebooting: Invariant = {
       return {
         says: `All ${crowd.ids.length} machines of ${crowd.name} were rebooting at once: ${sinceWhen(involved)}.`,
         at: reboot.started.at,
-        events: involved.map((each) => each.started.id),
+        events: evidenceOf(view, involved),
       }
     })
   },

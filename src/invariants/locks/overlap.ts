@@ -4,6 +4,7 @@
 import { BY_OPERATOR } from '../../machine/reboot.ts'
 import { clock } from '../history/clock.ts'
 import { explanations } from './explain.ts'
+import { eventsOf } from '../history/kinds.ts'
 import { memoised } from '../history/memo.ts'
 import { Spans } from '../history/spans.ts'
 import { grantOf, type Reboot, type Version, type View } from '../history/view.ts'
@@ -66,6 +67,21 @@ function freed(view: View, one: Reboot, other: Reboot): boolean {
       version.removed.includes(one.machine) &&
       (taken !== null && other.group === one.group ? version.revision <= taken : version.event.at <= other.started.at),
   )
+}
+
+/** The events that show these reboots: their beginnings, and the answers by which somebody else's FleetLock server allowed them. */
+export function evidenceOf(view: View, reboots: readonly Reboot[]): readonly string[] {
+  const granted = eventsOf(view, 'fleetlock.answered').filter(
+    ({ operation, status }) => operation === 'pre-reboot' && status === 200,
+  )
+  const allowed = reboots.flatMap(({ machine, started }) => {
+    const bootedAt =
+      eventsOf(view, 'boot.started').findLast((boot) => boot.machine === machine && boot.at <= started.at)?.at ?? 0
+    return granted.findLast(({ by, at }) => by === machine && at >= bootedAt && at <= started.at) ?? []
+  })
+  return [...allowed, ...reboots.map(({ started }) => started)]
+    .toSorted((one, other) => one.at - other.at)
+    .map(({ id }) => id)
 }
 
 const MOST_NAMED = 5

@@ -1,6 +1,6 @@
 import { type Invariant, each } from '../invariant.ts'
 import { memoised } from '../history/memo.ts'
-import { sinceWhen, needsLock, underWay } from './overlap.ts'
+import { evidenceOf, sinceWhen, needsLock, underWay } from './overlap.ts'
 import { countWhere } from '../history/timeline.ts'
 import { grantOf, type Reboot, semaphoreAt, type Version, type View } from '../history/view.ts'
 
@@ -18,7 +18,7 @@ export const rebootLimit: Invariant = {
       return {
         says: `${together.length} machines rebooted at once: ${sinceWhen(together)}, limit ${limit}.`,
         at: reboot.started.at,
-        events: together.map((each) => each.started.id),
+        events: evidenceOf(view, together),
       }
     })
   },

@@ -3,7 +3,8 @@ import { violatedBy } from '../../harness/judge.ts'
 import type { MachineId } from '../../history/event.ts'
 import { airlockKey, encodeAirlock } from '../../locksmith/fleetlock/airlock-document.ts'
 import { FLEETLOCK_HOST } from '../../machine/topology.ts'
-import { says } from '../updates/update-story-fixture.ts'
+import { describeEvent } from '../../reporting/event-words.ts'
+import { about, says } from '../updates/update-story-fixture.ts'
 import { LockStory } from './lock-story-fixture.ts'
 
 /** A FleetLock server of somebody else, as a witness on the way to it tells of it. */
@@ -27,6 +28,18 @@ describe('without a document, its answers tell who holds the lock', () => {
     expect(violatedBy(judged)).toEqual(['reboot-limit'])
     expect(judged.notKnown).toEqual([
       expect.stringMatching(/^what the FleetLock server \(\.\/server\.py\) keeps is not/),
+    ])
+  })
+
+  test('the grants are shown with the reboots that they allowed', () => {
+    const told = new TheirStory().answers('m0', 'pre-reboot', 200).begin('m0').answers('m1', 'pre-reboot', 423)
+    const verdict = about(told.answers('m1', 'pre-reboot', 200).begin('m1').judged(), 'reboot-limit')
+    const ids = verdict.kind === 'violated' ? verdict.violation.events : []
+    expect(told.events.filter(({ id }) => ids.includes(id)).map(describeEvent)).toEqual([
+      "the FleetLock server answers 200 to m0's pre-reboot: it grants a slot",
+      'm0 begins to reboot (fleetlock)',
+      "the FleetLock server answers 200 to m1's pre-reboot: it grants a slot",
+      'm1 begins to reboot (fleetlock)',
     ])
   })
 
