@@ -66,6 +66,7 @@ const share = z.object({
   seed: z.number(),
   options: z.string(),
   of: z.number(),
+  runs: z.number().exactOptional(),
   done: z.array(z.number()),
   cut: z.array(z.number()).exactOptional(),
 })
@@ -85,6 +86,7 @@ const hunt = z.object({
   broken: counts.exactOptional(),
   finds: z.array(find).exactOptional(),
   ended: z.enum(['time', 'runs', 'quiet', 'enough', 'interrupted', 'harness-fault', 'whole']).exactOptional(),
+  asked: z.number().exactOptional(),
   covered: z.object({ steps: z.number(), situations: z.number() }).exactOptional(),
   shares: z.array(share).exactOptional(),
   missing: ids.exactOptional(),

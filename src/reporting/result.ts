@@ -43,9 +43,11 @@ export interface Find {
 /** Which share of which schedules was looked at. A hunt by itself is share 1 of 1. */
 export interface HuntShare {
   readonly seed: number
-  /** All else that decides which schedules are drawn and on what they run, as one types it. */
+  /** All else that decides which schedules are drawn and on what they run, as one types it; for files a digest. */
   readonly options: string
   readonly of: number
+  /** Of shards: their `--runs`, or 0 where time alone ends them. Absent: no shard, or an older version hunted. */
+  readonly runs?: number
   /** Counted from 1, in rising order. */
   readonly done: readonly number[]
   /** Those that were given up before their end. */
@@ -86,6 +88,8 @@ export interface HuntSummary {
   readonly covered?: { readonly steps: number; readonly situations: number }
   /** Absent: several hunts were joined, or an older version hunted. */
   readonly ended?: HuntEnd
+  /** Where its time was up before it had looked at all the schedules that it was to: how many those are. */
+  readonly asked?: number
   /** What was looked at. Absent where an older version hunted. */
   readonly shares?: readonly HuntShare[]
   /** What should have been looked at too and was not, a few words each: then nothing is said to have held. */

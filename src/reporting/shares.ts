@@ -13,7 +13,7 @@ interface WithHunt {
 }
 
 interface Known {
-  readonly about: Pick<HuntShare, 'seed' | 'options' | 'of'>
+  readonly about: Pick<HuntShare, 'seed' | 'options' | 'of' | 'runs'>
   /** For each share whether it was looked at to its end. */
   readonly parts: Map<number, boolean>
 }
@@ -28,16 +28,21 @@ export function joinShares<T extends WithHunt>(
 ): { readonly counted: readonly T[]; readonly shares: readonly HuntShare[] } {
   const all = new Map<string, Known>()
   const counted: T[] = []
-  for (const hunted of hunts.toSorted(byExtent)) {
-    const parts = (hunted.hunt.shares ?? []).flatMap(({ seed, options, of, done, cut = [] }) => {
-      const key = JSON.stringify([seed, options, of])
-      const known = all.get(key) ?? { about: { seed, options, of }, parts: new Map<number, boolean>() }
+  const most = mostRuns(hunts.flatMap(({ hunt }) => hunt.shares ?? []))
+  const measured = hunts.map((hunted) => ({
+    hunted,
+    hunt: { ...hunted.hunt, shares: (hunted.hunt.shares ?? []).map((share) => against(share, most.get(keyOf(share)))) },
+  }))
+  for (const { hunted, hunt } of measured.toSorted(byExtent)) {
+    const parts = hunt.shares.flatMap(({ done, cut = [], ...about }) => {
+      const key = keyOf(about)
+      const known = all.get(key) ?? { about, parts: new Map<number, boolean>() }
       all.set(key, known)
       return [...done, ...cut].map((index) => ({ known: known.parts, index, isWhole: done.includes(index) }))
     })
     const again = parts.filter(({ known, index }) => known.has(index)).length
     if (again > 0 && again < parts.length) {
-      const { seed } = hunted.hunt
+      const { seed } = hunt
       throw new HuntsOverlap(`two results of seed ${seed} have some schedules in common, and each has some of its own`)
     }
     if (again > 0) continue
@@ -46,6 +51,44 @@ export function joinShares<T extends WithHunt>(
   }
   return { counted: counted.toSorted(byPlace), shares: [...all.values()].map(shareOf) }
 }
+
+/** The same for all parts of one hunt. */
+const keyOf = ({ seed, options, of }: Known['about']): string => JSON.stringify([seed, options, of])
+
+function mostRuns(shares: readonly HuntShare[]): ReadonlyMap<string, number> {
+  const most = new Map<string, number>()
+  for (const share of shares) {
+    if (share.runs !== undefined) most.set(keyOf(share), Math.max(share.runs, most.get(keyOf(share)) ?? 0))
+  }
+  return most
+}
+
+/** With fewer `--runs` a shard looks at the beginning of the same schedules, and so lacks its end. */
+function against(share: HuntShare, runs: number | undefined): HuntShare {
+  if (runs === undefined) return share
+  const { done, cut = [], runs: own = runs } = share
+  return own < runs ? { ...share, runs, done: [], cut: [...done, ...cut] } : { ...share, runs }
+}
+
+/** Where shards of one hunt were to look at different numbers of schedules: at how many, in words. */
+export const unequalRunsIn = (shares: readonly HuntShare[]): readonly string[] =>
+  [...Map.groupBy(shares, keyOf).values()].flatMap((alike) => {
+    const each = [...Map.groupBy(alike, ({ runs }) => runs)].flatMap(([runs, same]) => {
+      const indexes = same.flatMap(({ done, cut = [] }) => [...done, ...cut])
+      return runs === undefined ? [] : [`${named(indexes, same[0]?.of ?? 1)} with ${runs === 0 ? 'none' : runs}`]
+    })
+    return each.length > 1 ? [`seed ${alike[0]?.seed} was hunted with different --runs: ${each.join('; ')}`] : []
+  })
+
+/** Whether each of these shares is among the others, with as many `--runs` or more, and no less of it looked at. */
+export const areAmong = (shares: readonly HuntShare[], others: readonly HuntShare[]): boolean =>
+  shares.every((share) => {
+    const alike = others.filter((other) => keyOf(other) === keyOf(share))
+    const asFar = alike.filter(({ runs = Infinity }) => runs >= (share.runs ?? 0))
+    const isDone = (index: number): boolean => asFar.some(({ done }) => done.includes(index))
+    const isThere = (index: number): boolean => alike.some(({ done, cut = [] }) => [...done, ...cut].includes(index))
+    return share.done.every(isDone) && (share.cut ?? []).every(isThere)
+  })
 
 /** What it takes to make each hunt whole, in words. */
 export const missingOf = (shares: readonly HuntShare[]): readonly string[] =>

@@ -1,11 +1,10 @@
 // Which code a hunt runs. Two machines look at the same schedules in the same way only where seatrial, the packages that it
 // uses and the platform on trial are the same to the byte.
 
-import { createHash } from 'node:crypto'
 import { once } from 'node:events'
-import { readFileSync } from 'node:fs'
 import { Worker } from 'node:worker_threads'
 import { UsageError } from '../exit.ts'
+import { hashOfFiles } from '../hunting/code.ts'
 import { version } from '../version.ts'
 
 const THREAD = new URL(`./fingerprint-thread${import.meta.url.endsWith('.ts') ? '.ts' : '.js'}`, import.meta.url)
@@ -50,16 +49,6 @@ export function fingerprintOf({ seatrial, platform, name }: Loaded): Fingerprint
     throw new UsageError(`its code cannot be read any more (${String(cause)})`, { cause })
   }
 }
-
-/** Empty: there are none. Where they lie and how their lines end is nobody's concern. */
-function hashOfFiles(paths: readonly string[]): string {
-  if (paths.length === 0) return ''
-  const texts = paths.map((path) => readFileSync(path, 'latin1'))
-  const hashes = texts.map((text) => hashOf(text.replace(/^\xEF\xBB\xBF/, '').replaceAll('\r\n', '\n')))
-  return hashOf(hashes.toSorted().join()).slice(0, 12)
-}
-
-const hashOf = (text: string): string => createHash('sha256').update(text, 'latin1').digest('hex')
 
 /** What is not the same, in words; undefined where all is. */
 export function difference(here: Fingerprint, there: Fingerprint): string | undefined {

@@ -37,5 +37,10 @@ const inThread =
     const outcome = await threads.outcome
     // what is written is read where the campaign is led, and the platform may have another path there
     const about = { world: 'sim', platform: await threads.platform, platformPath: hunt.platform } as const
-    return huntedOf(outcome, threads.ended, job, { ...about, called: 'campaign', startedAt: new Date() })
+    return huntedOf(outcome, threads.ended, job, {
+      ...about,
+      code: threads.code,
+      called: 'campaign',
+      startedAt: new Date(),
+    })
   }

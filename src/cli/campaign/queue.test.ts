@@ -11,8 +11,17 @@ test.each([
     { host: 'queue.example', port: 6380, username: 'me', password: 'p@ss', tls: {} },
   ],
 ])('%s is an address, and shown as %s', (typed, shown, options) => {
-  expect(addressOf(typed)).toEqual({ shown, options })
+  expect(addressOf(typed)).toEqual({ shown, options, toJoin: expect.any(String) })
 })
+
+test.each(['redis://queue:6379', 'redis://:secret@queue/2', 'rediss://me%40home:secret@queue:6380'])(
+  'whoever joins %s needs nothing but the password',
+  (typed) => {
+    const { toJoin, options } = addressOf(typed, 'secret')
+    expect(toJoin).not.toContain('secret')
+    expect(addressOf(toJoin, 'secret').options).toEqual(options)
+  },
+)
 
 test('a password may come from elsewhere', () => {
   expect(addressOf('redis://queue', 'secret').options.password).toBe('secret')

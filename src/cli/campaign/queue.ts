@@ -23,6 +23,8 @@ export interface Address {
   }
   /** As it may be shown: without a password. */
   readonly shown: string
+  /** With the user's name too. For a server that has let us in: before that, it may be a password in the wrong place. */
+  readonly toJoin: string
 }
 
 /**
@@ -41,8 +43,10 @@ export function addressOf(text: string, password?: string): Address {
   const host = url.hostname.replace(/^\[(.*)\]$/, '$1')
   const port = url.port === '' ? DEFAULT_PORT : Number(url.port)
   const secret = url.password === '' ? password : decoded(url.password)
+  const where = `${url.hostname}:${port}${database === '' ? '' : `/${database}`}`
   return {
-    shown: `${url.protocol}//${url.hostname}:${port}${database === '' ? '' : `/${database}`}`,
+    shown: `${url.protocol}//${where}`,
+    toJoin: `${url.protocol}//${url.username === '' ? '' : `${url.username}@`}${where}`,
     options: {
       host,
       port,

@@ -90,14 +90,15 @@ export async function leadCommand(job: HuntJob, options: LeadOptions): Promise<E
     throw unfit ?? new QueueUnavailable(['no share of the campaign was judged', ...lead.lost.slice(0, 1)].join(': '))
   }
   const id = runId(about)
+  const asked = hunted.hunt.ended === 'time' && job.maxRuns !== MOST_RUNS ? job.maxRuns : undefined
   const { result, written } = await writeHunt(directory, {
-    ...hunted,
+    hunt: { ...hunted.hunt, ...(asked !== undefined && { asked }) },
     runs: hunted.runs.map((run) => ({ ...run, id })),
   })
   if (json) show(result, written, true)
   else {
     printJoined(result, seen.judged, await ownPromises())
-    if (result.hunt?.ended === 'time' && job.maxRuns !== MOST_RUNS) printCutShort(job.maxRuns)
+    if (asked !== undefined) printCutShort(asked)
     showFiles(result, written)
   }
   if (failure !== undefined) {
@@ -168,7 +169,7 @@ function headingOf(
   { shares, hunt }: Campaign,
   { queue, campaign: name, platform }: CampaignOptions,
 ): readonly string[] {
-  const join = ['npx', 'seatrial', 'hunt', '--queue', addressOf(queue).shown, '--join']
+  const join = ['npx', 'seatrial', 'hunt', '--queue', addressOf(queue).toJoin, '--join']
   if (name !== DEFAULT_NAME) join.push('--campaign', name)
   if (platform !== undefined) join.push('--platform', platform)
   return [

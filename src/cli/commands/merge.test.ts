@@ -1,9 +1,18 @@
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, jest, test } from '@jest/globals'
 import { parseResult } from '../../reporting/result-codec.ts'
-import type { RunResult } from '../../reporting/result.ts'
+import type { HuntSummary, RunResult } from '../../reporting/result.ts'
 import { passingSample, violatedSample } from '../../reporting/sample-result.ts'
 import { parseSchedule } from '../../schedule/codec.ts'
 import { UsageError } from '../exit.ts'
@@ -140,4 +149,78 @@ test('whoever replays or judges its one run is told of the other finds, and of w
     'this is one of the 128 schedules of a hunt without an answer (not looked at: shard 3/3 of seed 7)',
     expect.stringMatching(/^another find: npx seatrial replay \S+merged.finds.2-/),
   ])
+})
+
+/** A hunt of seed 7 that has found nothing, or this. */
+async function hunted(path: string, more: Partial<HuntSummary>, run = passingSample()): Promise<void> {
+  using directory = openDirectory(at(path), { startedAt: new Date(0), world: 'sim', called: 'hunt' })
+  const sums = { seed: 7, runs: 64, ms: 1, virtualMs: 1, undecided: 0, goals: {}, steps: {}, violated: [] }
+  await writeHunt(directory, { hunt: { ...sums, ended: 'runs', ...more }, runs: [run] })
+}
+const night = (seed: number) => ({ seed, shares: [{ seed, options: '', of: 1, done: [1] }] })
+const said = (output: NodeJS.WriteStream): string => jest.mocked(output).write.mock.calls.join('')
+
+test('a hunt behind a link or in a hidden folder is there, each once, and a link to nothing is missing', async () => {
+  await hunted('nights/a', {}) // without shares, as older versions left it: only its place tells that it is the same
+  await hunted('nights/.b', night(2))
+  await hunted('elsewhere', night(3), find('c'))
+  const links = { c: 'elsewhere', latest: 'nights/a', loop: 'nights', 'a/loop': 'nights/a' }
+  for (const [name, to] of Object.entries(links)) symlinkSync(at(to), at('nights', name))
+  expect(await merge('nights', 'nights/latest')).toBe(1)
+  expect(merged().hunt?.runs).toBe(192)
+  expect(merged().hunt?.missing).toBeUndefined()
+  rmSync(at('elsewhere'), { recursive: true })
+  expect(await merge('nights')).toBe(3)
+  expect(merged().hunt?.missing).toEqual([expect.stringContaining(at('nights', 'c'))])
+})
+
+test('a result in a folder hides no hunt below it, and is written anew while it has nothing of its own', async () => {
+  const inPlace = () => mergeCommand([at('nights')], { out: at('nights') })
+  await hunted('nights/a', night(1))
+  mkdirSync(at('nights', 'b'))
+  expect(await inPlace()).toBe(3)
+  await hunted('nights/b', night(2))
+  expect([await merge('nights'), await inPlace()]).toEqual([0, 0])
+  await hunted('nights/c', night(3), find('c'))
+  expect([await merge('nights'), await inPlace()]).toEqual([1, 1])
+  rmSync(at('nights', 'c'), { recursive: true })
+  await hunted('nights/d', night(4))
+  await expect(inPlace()).rejects.toThrow('is one of the hunts')
+  expect(await merge('nights')).toBe(1)
+  expect(merged().hunt?.runs).toBe(256)
+})
+
+test("a hunt's directory may have other hunts in it, and other things", async () => {
+  await shard(1, find('a'), find('b'))
+  renameSync(at('shards', '1'), at('hunt'))
+  await hunted('hunt/next', night(2), find('c'))
+  await merge('hunt')
+  expect(merged().hunt?.finds).toHaveLength(3)
+  await hunted('plain', night(1))
+  await hunted('plain/next', night(2))
+  mkdirSync(at('plain', 'notes'))
+  expect([await merge('plain'), merged().hunt?.runs]).toEqual([0, 128])
+})
+
+test('a shard with fewer --runs than another one lacks its end', async () => {
+  const part = (index: number, runs: number) =>
+    hunted(`shards/${index}-${runs}`, {
+      runs: runs / 2,
+      shares: [{ seed: 7, options: '', of: 2, done: [index], runs }],
+    })
+  await part(1, 128)
+  await part(2, 512)
+  expect(await merge('shards')).toBe(3)
+  expect(merged().hunt?.missing).toEqual(['the end of shard 1/2 of seed 7'])
+  expect(said(process.stderr)).toContain('different --runs: shard 1/2 with 128; shard 2/2 with 512')
+  await part(2, 128)
+  expect(await merge('shards')).toBe(3)
+  await part(1, 512)
+  expect([await merge('shards'), merged().hunt?.runs]).toEqual([0, 512])
+})
+
+test('says of which hunt the time was up before its --runs', async () => {
+  await hunted('short', { ...night(1), ended: 'time', asked: 5000 })
+  await merge('short')
+  expect(said(process.stdout)).toMatch(/^ended +\S+short: its time was up before 5,000 schedules/m)
 })

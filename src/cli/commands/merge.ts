@@ -1,20 +1,20 @@
 // `seatrial merge RUN…`: joins the results of hunts, such as the shards of one, into one result with one report.
 
-import { existsSync, readdirSync, realpathSync } from 'node:fs'
+import { existsSync, realpathSync } from 'node:fs'
 import { join, relative, sep } from 'node:path'
 import type { Command } from 'commander'
 import { causeOf } from '../../invariants/fingerprint.ts'
 import { type Hunted, joinHunts, runOf } from '../../reporting/hunted.ts'
 import { printableLine } from '../../reporting/printable.ts'
 import type { RunResult } from '../../reporting/result.ts'
-import { HuntsOverlap, mismatchesIn } from '../../reporting/shares.ts'
+import { HuntsOverlap, joinShares, mismatchesIn, unequalRunsIn } from '../../reporting/shares.ts'
 import { EXIT, exitOf, type ExitCode, UsageError } from '../exit.ts'
 import { readResult } from '../files.ts'
-import { OF_A_RUN, runAt } from '../run-files.ts'
+import { OF_A_RUN } from '../run-files.ts'
 import { writeHunt } from '../hunt-directory.ts'
-import { printJoined } from '../hunting/print.ts'
+import { huntsIn } from '../hunting/hunts-in.ts'
+import { printCutShort, printJoined } from '../hunting/print.ts'
 import { ownPromises } from '../own-promises.ts'
-import { statOf } from '../read-text.ts'
 import { runId } from '../results.ts'
 import { openDirectory } from '../run-directory.ts'
 import { show, showFiles } from '../show.ts'
@@ -29,24 +29,28 @@ export const mergeOptions = (command: Command): Command =>
   command.argument('<hunt...>', "the hunts' directories, or a folder that has them all")
 
 export async function mergeCommand(given: readonly string[], { out, json = false }: MergeOptions): Promise<ExitCode> {
-  const directories = [...new Set(given.map(runAt).flatMap(huntsIn))]
+  const directories = await huntsIn(given)
   if (out !== undefined && existsSync(out) && directories.some((path) => isTakenAway(path, out))) {
     throw new UsageError(`--out ${out}: is one of the hunts, expected another directory`)
   }
   const about = { startedAt: new Date(), world: 'sim', called: 'merged' } as const
   // first of all: if nothing comes of this, the verdict of an earlier one must not be taken for it
   using merged = openDirectory(out, about)
-  const hunts: Hunted[] = []
+  const hunts: (Hunted & { readonly directory: string })[] = []
   const lost: string[] = []
   for (const directory of directories) {
     try {
-      hunts.push(await readHunt(directory, lost))
+      hunts.push({ ...(await readHunt(directory, lost)), directory })
     } catch (error) {
       lost.push(reasonIn(error))
     }
   }
   const joined = joinedFrom(hunts, lost)
-  for (const why of mismatchesIn(joined.hunt.shares ?? [])) warn(`${paint.yellow('mind')}     ${printableLine(why)}`)
+  const { counted } = joinShares(hunts)
+  const unequal = unequalRunsIn(counted.flatMap(({ hunt }) => hunt.shares ?? []))
+  for (const why of [...mismatchesIn(joined.hunt.shares ?? []), ...unequal]) {
+    warn(`${paint.yellow('mind')}     ${printableLine(why)}`)
+  }
   const [first] = joined.runs
   if (!first) {
     for (const why of lost) warn(`${paint.red('missing')}  ${why}`)
@@ -59,6 +63,7 @@ export async function mergeCommand(given: readonly string[], { out, json = false
   })
   if (json) return show(result, written, true)
   printJoined(result, hunts.length, await ownPromises())
+  for (const { hunt, directory } of counted) if (hunt.asked !== undefined) printCutShort(hunt.asked, directory)
   showFiles(result, written)
   return exitOf(result.judgement.verdict)
 }
@@ -69,17 +74,6 @@ function joinedFrom(hunts: readonly Hunted[], lost: readonly string[]): Hunted {
   } catch (error) {
     throw error instanceof HuntsOverlap ? new UsageError(error.message, { cause: error }) : error
   }
-}
-
-/** What a CI server downloads is a folder with a hunt in each of its folders. One that is empty is a hunt that is missing. */
-function huntsIn(path: string): readonly string[] {
-  const isFolder = statOf(path)?.isDirectory() === true
-  if (!isFolder || ['result.json', 'history.jsonl', '.seatrial'].some((name) => existsSync(join(path, name))))
-    return [path]
-  const below = readdirSync(path, { withFileTypes: true }).filter(
-    (entry) => entry.isDirectory() && !/^\.|^lost\+found$/.test(entry.name), // a volume has some of its own
-  )
-  return below.length === 0 ? [path] : below.map(({ name }) => join(path, name)).toSorted()
 }
 
 /** @throws UsageError where it is no hunt's. @param lost gets the finds that cannot be read */

@@ -55,7 +55,7 @@ test('each bug once, also where several machines share the schedules', async () 
   const job: HuntJob = { ...JOB, seed: 2, maxRuns: 130, platform: seededBug('released-at-start'), quiet: 'never' }
   const of = async (given: HuntJob, workers: number) => {
     await using threads = new HuntThreads(given, { quiet: true, workers })
-    return huntedOf(await threads.outcome, threads.ended, given, ABOUT)
+    return huntedOf(await threads.outcome, threads.ended, given, { ...ABOUT, code: threads.code })
   }
   const alone = joinHunts([await of(job, 1)])
   expect(alone.hunt.finds?.map(({ invariant }) => invariant)).toEqual([

@@ -89,6 +89,11 @@ export class HuntThreads implements AsyncDisposable {
     return Promise.race([...this.#hands.map(({ platform }) => platform), givenUp])
   }
 
+  /** A hash of the files of the platform and of one's own promises, once those are loaded. Empty: the reference, and none. */
+  get code(): string {
+    return this.#hands.find(({ code }) => code !== undefined)?.code ?? ''
+  }
+
   /**
    * How it ended, by itself or at a signal.
    * @throws Interrupted where a signal came before any trial had ended

@@ -40,6 +40,7 @@ export class Hand implements AsyncDisposable {
   #shrunk = Promise.withResolvers<Shrunk | Died>()
   readonly #listener: Listener
   #hasEnded = false
+  #code: string | undefined
   #underWay: { readonly run: number; readonly schedule: Schedule } | undefined
 
   constructor(workerData: ThreadData, listener: Listener) {
@@ -57,6 +58,11 @@ export class Hand implements AsyncDisposable {
    */
   get platform(): Promise<string> {
     return this.#loaded.promise
+  }
+
+  /** Undefined until the platform is loaded. */
+  get code(): string | undefined {
+    return this.#code
   }
 
   /** When it has nothing more to look at. */
@@ -82,6 +88,7 @@ export class Hand implements AsyncDisposable {
   #hear(message: HuntMessage): void {
     switch (message.kind) {
       case 'loaded':
+        this.#code = message.code
         return this.#loaded.resolve(message.platform)
       case 'trial':
         this.#underWay = message

@@ -8,10 +8,14 @@ import { eachBug, findsOf, type Hunted } from '../../reporting/hunted.ts'
 import { leftOpen } from '../../reporting/left-open.ts'
 import type { HuntEnd, Origin, RunResult } from '../../reporting/result.ts'
 import { type About, resultOf } from '../results.ts'
+import { MOST_RUNS } from './drive.ts'
 import type { HuntJob } from './thread.ts'
 import { cutShortOf, unanswered } from './unanswered.ts'
 
-type AboutHunt = Omit<About, 'wallMs' | 'origin' | 'hunt'>
+interface AboutHunt extends Omit<About, 'wallMs' | 'origin' | 'hunt'> {
+  /** As `HuntThreads` has it. */
+  readonly code: string
+}
 
 export function huntedOf(outcome: HuntOutcome, ended: HuntEnd, job: HuntJob, about: AboutHunt): Hunted {
   const { tally } = outcome
@@ -20,12 +24,14 @@ export function huntedOf(outcome: HuntOutcome, ended: HuntEnd, job: HuntJob, abo
     why === undefined ? run : { ...run, judgement: leftOpen(run.judgement, [putToTheTest.id], why) },
   )
   const { index, of } = job.shard ?? { index: 1, of: 1 }
-  const isLate = of > 1 && cutShortOf(job, ended, tally) !== undefined
+  const asked = cutShortOf(job, ended, tally)
+  const isLate = job.shard !== undefined && asked !== undefined
   const isCut = isLate || ended === 'interrupted' || ended === 'harness-fault'
   const share = {
     seed: job.seed,
-    options: optionsOf(job),
+    options: optionsOf(job, about),
     of,
+    ...(job.shard && { runs: job.maxRuns === MOST_RUNS ? 0 : job.maxRuns }),
     done: isCut ? [] : [index],
     ...(isCut && { cut: [index] }),
   }
@@ -42,6 +48,7 @@ export function huntedOf(outcome: HuntOutcome, ended: HuntEnd, job: HuntJob, abo
       violated: outcome.kind === 'found' ? [...new Set(violated)] : [],
       finds: findsOf(runs),
       ended,
+      ...(asked !== undefined && { asked }),
       shares: [share],
     },
   }
@@ -67,14 +74,16 @@ function runsOf(outcome: HuntOutcome, seed: number, about: AboutHunt): readonly 
 }
 
 /** All that decides which schedules are drawn, and on what they run, but for the seed. Of files a digest will do. */
-function optionsOf({ platform, pace, updates, fleet, invariant, without, every, ...files }: HuntJob): string {
+function optionsOf(job: HuntJob, { platform: name, code }: AboutHunt): string {
+  const { pace, updates, fleet, invariant, without, every, ...files } = job
+  const platform = code === '' ? undefined : `${name} ${code}`
   const { topology, tuning, startsAt, apps, limits, unitFiles, around } = files
   const own = { topology: topology && { topology, tuning, startsAt, apps, limits }, units: unitFiles, around }
   const options = [
     ...Object.entries({ platform, pace, updates, fleet, invariant, without: without?.join(','), every }),
-    ...Object.entries(own).map(([name, value]) => [name, value && digest(JSON.stringify(value))] as const),
+    ...Object.entries(own).map(([flag, value]) => [flag, value && digest(JSON.stringify(value))] as const),
   ]
-  return options.flatMap(([name, value]) => (value === undefined ? [] : [`--${name} ${value}`])).join(' ')
+  return options.flatMap(([flag, value]) => (value === undefined ? [] : [`--${flag} ${value}`])).join(' ')
 }
 
 const digest = (text: string): string => createHash('sha256').update(text).digest('hex').slice(0, 12)

@@ -55,8 +55,13 @@ export function printHunt(
   }
 }
 
-export const printCutShort = (asked: number): void =>
-  print(`${paint.yellow('ended')}    its time was up before ${count(asked, 'schedule')}: --seconds gives it more`)
+/** @param where the hunt lies, if there are several */
+export function printCutShort(asked: number, where?: string): void {
+  const which = where === undefined ? '' : `${printableLine(where)}: `
+  print(
+    `${paint.yellow('ended')}    ${which}its time was up before ${count(asked, 'schedule')}: --seconds gives it more`,
+  )
+}
 
 /** The same of several hunts that were joined. */
 export function printJoined(result: RunResult, hunts: number, own: OwnPromises): void {

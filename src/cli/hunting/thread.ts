@@ -26,6 +26,7 @@ import { loadPlatform } from '../platforms.ts'
 import { boundedSim, guardProcess, straysHappen } from '../subject.ts'
 import { logToStandardError } from '../terminal.ts'
 import { idleTrial, whyIdle } from './calm-trial.ts'
+import { withCode } from './code.ts'
 import type { Quiet } from './news.ts'
 import { type Shard, Shared } from './shared.ts'
 
@@ -65,7 +66,7 @@ export interface Found extends Hit {
 }
 
 export type HuntMessage =
-  | { readonly kind: 'loaded'; readonly platform: string }
+  | { readonly kind: 'loaded'; readonly platform: string; readonly code: string }
   | { readonly kind: 'trial'; readonly run: number; readonly schedule: Schedule }
   /** What the batch has shown so far. */
   | { readonly kind: 'tally'; readonly batch: number; readonly tally: HuntTally }
@@ -88,8 +89,11 @@ const clock = (): number => performance.now()
 
 async function work({ job, cells }: ThreadData): Promise<void> {
   const { platform: path, unitFiles, needNotRun: _, seed, maxMs, quiet, ...rest } = job
-  const { platform } = await loadPlatform(path)
-  tell({ kind: 'loaded', platform: platform.name })
+  const [{ platform, promises }, code] = await withCode(async () => ({
+    ...(await loadPlatform(path)),
+    promises: await ownPromises(),
+  }))
+  tell({ kind: 'loaded', platform: platform.name, code })
   const shared = new Shared(cells)
   let run = 0
   const units = unitFiles && ownUnits(unitFiles)
@@ -105,7 +109,7 @@ async function work({ job, cells }: ThreadData): Promise<void> {
     ...rest,
     ...(units && { units }),
     onTried,
-    ...(await ownPromises()),
+    ...promises,
     // the reference does nothing to its thread
     ...(path !== undefined && { onTrial: (schedule: Schedule) => tell({ kind: 'trial', run, schedule }) }),
     world: path === undefined ? simWorld : boundedSim,
