@@ -9,7 +9,7 @@ import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals'
 import { begin, type Wanted } from './begin.ts'
 import { fingerprintOf, loadedFor } from './fingerprint.ts'
-import { type Campaign, Keys } from './campaign.ts'
+import { type Campaign, Keys, queueOf } from './campaign.ts'
 import { judgeFor } from './judge.ts'
 import { Lead } from './lead.ts'
 import { addressOf, Connection } from './queue.ts'
@@ -149,6 +149,24 @@ withRedis('a campaign', () => {
     expect(joinHunts([hunted!]).hunt.missing).toBeUndefined()
     await lead.leave()
     await lead.forget()
+  })
+
+  test('whose time is up waits for a share that is under way, and not for one whose worker has died', async () => {
+    const { campaign, lead } = await filled('dead', { endsAt: 1 })
+    const [queue, prefix] = queueOf('dead', campaign)
+    const worker = new connection.bullmq.Worker(queue, null, { ...prefix, connection: connection.redis })
+    const job = await worker.getNextJob('token')
+    await worker.close(true)
+    const giveUp = new AbortController()
+    let looks = 0
+    await lead.untilOver(giveUp.signal, () => {
+      // as when nobody has renewed it
+      if (++looks === 2) void connection.redis.del(worker.toKey(`${job?.id}:lock`))
+      if (looks === 4) giveUp.abort()
+    })
+    await lead.leave()
+    await lead.forget()
+    expect([looks >= 2, giveUp.signal.aborted]).toEqual([true, false])
   })
 
   test('gets its shares back from a worker whose platform was edited', async () => {

@@ -156,7 +156,13 @@ export class Lead {
     // a share that is taken late is judged by one schedule
     const isCut = isLate && (this.#joined.hunted?.hunt.runs ?? 0) < this.#campaign.hunt.maxRuns
     if (completed + failed === shares) return isCut ? 'time' : 'runs'
-    return isLate && wait === 0 && active === 0 ? 'time' : undefined
+    return isLate && wait === 0 && !(await this.#isWorkedOn()) ? 'time' : undefined
+  }
+
+  /** A share whose worker has died stays active until another worker notices, and there may be none. Its lock expires by itself. */
+  async #isWorkedOn(): Promise<boolean> {
+    const locks = (await this.#queue.getRanges(['active'], 0, -1)).map((id) => this.#queue.toKey(`${id}:lock`))
+    return locks.length > 0 && (await this.#redis.exists(locks)) > 0
   }
 
   /** A machine that slept may find that it was taken for dead. */
