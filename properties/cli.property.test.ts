@@ -107,11 +107,11 @@ describe('the command line', () => {
       const from = JSON.stringify(new URL('../src/machine/reference.ts', import.meta.url))
       const platform = file(
         'logs.mjs',
-        `import { reference } from ${from}\nconsole.log('loaded')\nexport default reference\n`,
+        `import { reference } from ${from}\nconsole.log('loaded')\nprocess.stdout.write('written')\nexport default reference\n`,
       )
       const { stdout, stderr } = seatrial(...typed.split(' '), '--platform', platform, '--json', '--out', 'logs')
       expect(JSON.parse(stdout)).toMatchObject({ seatrial: 'result' })
-      expect(stderr).toContain('loaded')
+      expect(stderr).toMatch(/loaded[^]*written|written[^]*loaded/)
     },
   )
 

@@ -7,7 +7,7 @@ import { ASKED, completionOf, type Shell, SHELLS } from './completion/scripts.ts
 import { EXIT, explain, type ExitCode } from './exit.ts'
 import { tellOfRepeats } from './given-twice.ts'
 import { Interrupted } from './interrupt.ts'
-import { logToStandardError, paint, print, warn } from './terminal.ts'
+import { keepOutputForResults, logToStandardError, paint, print, standardOutput, warn } from './terminal.ts'
 import { version } from './version.ts'
 
 type Action<Given extends unknown[]> = (...given: Given) => Promise<ExitCode>
@@ -69,6 +69,9 @@ async function build(
     .hook('preSubcommand', (_, command) =>
       tellOfRepeats(command, (line) => warn(`${paint.yellow('left out')} ${line}`)),
     )
+    .hook('preAction', (_, command) => {
+      if (['json', 'format'].some((name) => command.getOptionValue(name) !== undefined)) keepOutputForResults()
+    })
   const ending =
     <Given extends unknown[]>(command: Action<Given>) =>
     async (...given: Given): Promise<void> =>
@@ -269,7 +272,7 @@ async function main(): Promise<ExitCode> {
 const isUnread = ({ code }: NodeJS.ErrnoException): boolean => code === 'EPIPE' || code === 'EIO'
 let outputLost = false
 process.stderr.on('error', () => {}) // and nowhere to say so
-process.stdout.on('error', (error) => {
+standardOutput.on('error', (error) => {
   if (isUnread(error) || outputLost) return
   outputLost = true
   warn(`${paint.red('seatrial:')} not all of the output could be written: ${error.message}`)
@@ -292,4 +295,4 @@ process.on('exit', (code) => {
 logToStandardError()
 process.exitCode = verdict = await main()
 // a platform or a promise of one's own may have left a timer, which would keep the process for ever
-setTimeout(() => process.stdout.write('', () => process.exit()), 1_000).unref()
+setTimeout(() => standardOutput.write('', () => process.exit()), 1_000).unref()

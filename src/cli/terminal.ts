@@ -2,9 +2,13 @@
 // only where somebody watches.
 
 import { Console } from 'node:console'
+import { syncBuiltinESMExports } from 'node:module'
 import picocolors from 'picocolors'
 
-export const colour = picocolors.isColorSupported && process.stdout.isTTY === true
+/** Also after `keepOutputForResults`. */
+export const standardOutput = process.stdout
+
+export const colour = picocolors.isColorSupported && standardOutput.isTTY === true
 
 export const paint = picocolors.createColors(colour)
 
@@ -13,8 +17,14 @@ export function logToStandardError(): void {
   globalThis.console = new Console(process.stderr)
 }
 
+/** Where a program reads the output: what somebody's module writes to `process.stdout`, in any thread, goes to standard error. */
+export function keepOutputForResults(): void {
+  Object.defineProperty(process, 'stdout', { get: () => process.stderr })
+  syncBuiltinESMExports() // for whoever imports it by name
+}
+
 export const print = (text = ''): void => {
-  process.stdout.write(`${text}\n`)
+  standardOutput.write(`${text}\n`)
 }
 
 export const warn = (text: string): void => {
