@@ -35,9 +35,12 @@ export interface HttpRequest {
   readonly method: string
   /** Without the query. */
   readonly path: string
+  readonly query: URLSearchParams
   readonly headers: IncomingMessage['headers']
   /** Undefined: it exceeded `mostBytes`. Empty also where it is not UTF-8. */
   readonly body: string | undefined
+  /** False: the body is not UTF-8. */
+  readonly isText: boolean
 }
 
 export interface HttpReply {
@@ -125,7 +128,8 @@ export class ProgramServer implements AsyncDisposable {
     if (serveOther?.(request, response)) return
     const read = await bodyOf(request, mostBytes)
     if (read === 'torn' || response.destroyed || this.#closing) return
-    const asked = { method, path, headers, body: read.text }
+    const query = new URLSearchParams(url.slice(path.length).replace(/#.*$/s, ''))
+    const asked = { method, path, query, headers, ...read }
     try {
       const task = this.#kernel.start('answer', this.#host, answer(asked), (ending) => send(response, ending, failed))
       response.once('close', () => {
@@ -145,11 +149,11 @@ function send(response: ServerResponse, ending: Ending<HttpReply>, failed: HttpR
   response.writeHead(status, { ...headers, ...length }).end(body)
 }
 
-/** Reads the body. `text` is undefined when it is too long, and empty, which no request is, when it is not UTF-8. */
+/** Reads the body, to its end. */
 async function bodyOf(
   request: IncomingMessage,
   mostBytes: number,
-): Promise<'torn' | { readonly text: string | undefined }> {
+): Promise<'torn' | Pick<HttpRequest, 'body' | 'isText'>> {
   const chunks: Buffer[] = []
   let bytes = 0
   try {
@@ -160,10 +164,10 @@ async function bodyOf(
   } catch {
     return 'torn'
   }
-  if (bytes > mostBytes) return { text: undefined }
+  if (bytes > mostBytes) return { body: undefined, isText: true }
   try {
-    return { text: new TextDecoder('utf-8', { fatal: true }).decode(Buffer.concat(chunks)) }
+    return { body: new TextDecoder('utf-8', { fatal: true }).decode(Buffer.concat(chunks)), isText: true }
   } catch {
-    return { text: '' }
+    return { body: '', isText: false }
   }
 }

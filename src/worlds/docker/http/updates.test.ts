@@ -34,7 +34,7 @@ async function open(access: Pick<UpdatesHttpOptions, 'adminToken' | 'only'> = {}
       ...access,
     }),
   )
-  const post = (path: string, body: string, headers: Record<string, string> = {}) =>
+  const post = (path: string, body: string | Buffer<ArrayBuffer>, headers: Record<string, string> = {}) =>
     fetch(server.url + path, { method: 'POST', body, headers: { connection: 'close', ...headers } })
   const admin = (what: string, body: object) => post(`/admin/${what}`, JSON.stringify(body), JSON_TYPE)
   return { post, admin, store, crashes, [Symbol.asyncDispose]: () => stack.disposeAsync() }
@@ -57,6 +57,24 @@ describe('the update server over HTTP', () => {
     expect(accept(decodeResponse(await answered.text()), FLATCAR)).toMatchObject({ kind: 'update', version: '2.0.0' })
     const listed = await bench.admin('instances', { track: 'alpha' })
     expect(await listed.json()).toMatchObject([{ machine: 'm0', status: 'UpdateGranted' }])
+  })
+
+  test('takes the fields of a query as those of the body', async () => {
+    await using bench = await open()
+    const said = async (what: string, body: object) => (await bench.admin(what, body)).json()
+    expect(
+      await said('publish?arch=arm64&size=' + release('2.0.0').size, { channel: 'alpha', ...release('2.0.0') }),
+    ).toBe('2.0.0 is on alpha.')
+    expect(await said('catalogue', {})).toMatchObject({ packages: [] })
+    expect(await said('catalogue', { arch: 'arm64' })).toMatchObject({ packages: [{ version: '2.0.0' }] })
+    const withdrawn = await bench.post('/admin/withdraw?arch=arm64&version=2.0.0&ticket=7', '', JSON_TYPE)
+    expect(await withdrawn.json()).toBe('2.0.0 is withdrawn. Fields without effect: ticket.')
+  })
+
+  test('does not act on the query alone where the body cannot be read', async () => {
+    await using bench = await open()
+    const refused = await bench.post('/admin/channel?name=x', Buffer.from('\ufeff{"arch":"arm64"}', 'utf16le'))
+    expect([refused.status, bench.store.requests]).toEqual([400, []])
   })
 
   test('tells an operator all that there is to say', async () => {
@@ -109,6 +127,11 @@ describe('the update server over HTTP', () => {
     ['an order in a text', 415, '/admin/channel', '{"name":"x"}', { 'content-type': 'text/plain' }],
     ['a page of another site', 403, '/admin/channel', '{"name":"x"}', { ...JSON_TYPE, origin: 'http://example.com' }],
     ['a page that asks as a machine', 403, '/v1/update', ask, { ...XML, origin: 'http://example.com' }],
+    ['a query against the body', 400, '/admin/channel?arch=arm64', '{"name":"x","arch":"amd64"}', JSON_TYPE],
+    ['a query against itself', 400, '/admin/channel?arch=arm64&arch=x86', '{"name":"x"}', JSON_TYPE],
+    ['a slip in a query', 400, '/admin/channel?architecture=arm64', '{"name":"x"}', JSON_TYPE],
+    ['a query without a value', 400, '/admin/channel?arch', '{"name":"x"}', JSON_TYPE],
+    ['a query beside a list', 400, '/admin/channel?name=x', '[]', JSON_TYPE],
     ['an admin call that is none', 404, '/admin/explode', '{}', JSON_TYPE],
   ])('%s is refused with %i, nothing is stored, and the server lives', async (_, status, path, body, headers) => {
     await using bench = await open()

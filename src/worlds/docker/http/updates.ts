@@ -9,7 +9,7 @@ import { OmahaInvalid } from '../../../updates/omaha/errors.ts'
 import type { Request, Response } from '../../../updates/omaha/messages.ts'
 import type { UpdateService } from '../../../updates/server/service.ts'
 import type { Program } from '../../../runtime/operation.ts'
-import type { Json } from '../../../runtime/wire.ts'
+import { adminFields } from './admin-fields.ts'
 import { hasToken } from './bearer.ts'
 import { type HttpOptions, type HttpReply, type HttpRequest, ProgramServer } from './program-server.ts'
 
@@ -85,15 +85,11 @@ function written(response: Response): HttpReply {
 }
 
 function* administered(service: UpdateService, what: string, request: HttpRequest): Program<HttpReply> {
-  const { headers, body = '' } = request
-  if (!JSON_TYPES.test(headers['content-type'] ?? '')) return told(415, 'the content type is not application/json')
-  let asked: Json
-  try {
-    asked = body === '' ? {} : (JSON.parse(body) as Json)
-  } catch {
-    return told(400, 'the body is not JSON')
-  }
-  const { status, body: short, inFull: answer = short } = yield* service.admin(what, asked)
+  if (!JSON_TYPES.test(request.headers['content-type'] ?? ''))
+    return told(415, 'the content type is not application/json')
+  const fields = adminFields(request)
+  if ('wrong' in fields) return told(400, fields.wrong)
+  const { status, body: short, inFull: answer = short } = yield* service.admin(what, fields.asked)
   return { status, headers: { 'content-type': 'application/json' }, body: `${JSON.stringify(answer)}\n` }
 }
 
