@@ -5,8 +5,9 @@
 // loaded, which takes as long as all the rest of a short command.
 
 import { readFileSync } from 'node:fs'
-import { createSecureContext, getCACertificates } from 'node:tls'
-import { type ChannelCredentials, Client, type ClientOptions, credentials } from '@grpc/grpc-js'
+import { isIP } from 'node:net'
+import { checkServerIdentity, createSecureContext, getCACertificates } from 'node:tls'
+import { type ChannelCredentials, Client, type ClientOptions, credentials, type VerifyOptions } from '@grpc/grpc-js'
 import { AuthToken, type EtcdAccess, type EtcdTls, type EtcdUser, NOT_ENABLED } from './access.ts'
 import { MemberCalls } from './member-calls.ts'
 import { CallFailed } from './outcome.ts'
@@ -40,9 +41,7 @@ export class MemberChannel {
   #retired = false
 
   constructor(url: string, { tls, user }: EtcdAccess = {}) {
-    const [scheme, address = ''] = url.split('://')
-    const trust = scheme === 'https' ? credentialsOf(tls) : credentials.createInsecure()
-    const client = new Client(address, trust, CHANNEL_OPTIONS)
+    const client = clientOf(url, tls)
     this.#client = client
     this.#token = user && new AuthToken(() => askToken(client, user))
   }
@@ -98,10 +97,26 @@ async function askToken(client: Client, { name, password }: EtcdUser): Promise<s
   }
 }
 
+/**
+ * gRPC names its host in the TLS handshake even where that is an IP address, which RFC 6066 forbids: Node warns, and from 25 on
+ * refuses. It cannot be told to name nothing, so it names this, which is nobody's. The certificate must still be for the address.
+ */
+const NO_NAME = 'ip-address.invalid'
+
+function clientOf(url: string, tls: EtcdTls | undefined): Client {
+  const [scheme, address = ''] = url.split('://')
+  if (scheme !== 'https') return new Client(address, credentials.createInsecure(), CHANNEL_OPTIONS)
+  const host = address.replace(/:\d+$/, '').replace(/^\[(.*)\]$/, '$1')
+  if (isIP(host) === 0) return new Client(address, credentialsOf(tls), CHANNEL_OPTIONS)
+  const trust = credentialsOf(tls, { checkServerIdentity: (_, certificate) => checkServerIdentity(host, certificate) })
+  return new Client(address, trust, { ...CHANNEL_OPTIONS, 'grpc.ssl_target_name_override': NO_NAME })
+}
+
 /** Without authorities, those that Node knows. */
-const credentialsOf = ({ authorities, client }: EtcdTls = {}): ChannelCredentials =>
+const credentialsOf = ({ authorities, client }: EtcdTls = {}, verify: VerifyOptions = {}): ChannelCredentials =>
   credentials.createFromSecureContext(
     createSecureContext({ ca: authorities ?? grpcAuthorities(), key: client?.key, cert: client?.certificate }),
+    verify,
   )
 
 /** Those that gRPC's own variable names, where it is set. gRPC by itself would then leave out NODE_EXTRA_CA_CERTS. */
