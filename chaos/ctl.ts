@@ -2,6 +2,7 @@
 
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
+import { expect } from '@jest/globals'
 import { pem } from './lone-etcd.ts'
 
 /** An etcd may have to be started in between, and its image looked for. */
@@ -24,9 +25,9 @@ export function ctl(url: string, args: readonly string[], environment: Readonly<
   return spawnSync(process.execPath, [main, 'locksmithctl', ...args], { encoding: 'utf8', env })
 }
 
-/** What it says when there is no etcd that it can talk to. */
-export const unavailable = (url: string): Said => ({
+/** What it says when there is no etcd that it can talk to: locksmith's line, and one with the cause. */
+export const unavailable = (url: string, cause: string) => ({
   status: 1,
   stdout: '',
-  stderr: `no etcd endpoints available, tried: ${url}\n`,
+  stderr: expect.stringMatching(`^no etcd endpoints available, tried: ${url}\n${url}: .*${cause}.*\n$`),
 })

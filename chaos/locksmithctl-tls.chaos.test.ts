@@ -24,15 +24,15 @@ describe('an etcd with TLS', () => {
     expect(ctl(etcd.url, ['status'], environment).stdout).toContain('\nb\n')
     expect(ctl(etcd.url, ['--group', 'other', 'status'], environment).stdout).toBe('Available: 1\nMax: 1\n')
     expect(ctl(etcd.url, ['--etcd-cafile', pem('stranger'), 'status'], environment)).toMatchObject(
-      unavailable(etcd.url),
+      unavailable(etcd.url, 'is not signed by'),
     )
   })
 
   test.each([
     ['without an authority', [], /unable to verify the first certificate/],
     ['with the authority of another', ['--etcd-cafile', pem('stranger')], /unable to verify the first certificate/],
-  ])('is not trusted %s: one line says that, and --debug why', (_, flags, why) => {
-    expect(ctl(etcd.url, [...flags, 'lock', 'a'])).toMatchObject(unavailable(etcd.url))
+  ])('is not trusted %s: that is said, and with --debug in the words of Node', (_, flags, why) => {
+    expect(ctl(etcd.url, [...flags, 'lock', 'a'])).toMatchObject(unavailable(etcd.url, 'is not signed by'))
     const debugged = ctl(etcd.url, [...flags, '--debug', 'lock', 'a'])
     expect(debugged.status).toBe(1)
     expect(debugged.stderr).toMatch(why)
@@ -41,7 +41,7 @@ describe('an etcd with TLS', () => {
 
   test('does not talk to whoever speaks plain HTTP', () => {
     const plain = etcd.url.replace('https', 'http')
-    expect(ctl(plain, ['--timeout', '1000', 'status'])).toMatchObject(unavailable(plain))
+    expect(ctl(plain, ['--timeout', '1000', 'status'])).toMatchObject(unavailable(plain, 'write https://'))
   })
 })
 
@@ -63,6 +63,6 @@ describe('an etcd that wants to see certificates', () => {
   })
 
   test('turns away who shows none', () => {
-    expect(ctl(etcd.url, [...AUTHORITY, 'status'])).toMatchObject(unavailable(etcd.url))
+    expect(ctl(etcd.url, [...AUTHORITY, 'status'])).toMatchObject(unavailable(etcd.url, 'client certificate'))
   })
 })

@@ -41,9 +41,19 @@ whereBothAre("Flatcar's own locksmithctl", () => {
     expect(theirs('unlock', 'b')).toEqual(DONE)
   })
 
-  test('finds no slot in a group whose lock is in v3', () => {
-    expect(ours('-group=a/b', 'lock', 'a')).toEqual(DONE)
+  test('finds no slot in a group whose lock is in v3: ours says so, and what it says helps', () => {
+    const note = /^Note: the lock of group a\/b .*--store v3 set-max 0, then .*--store v2 set-max.*\n$/
+    expect(ours('-group=a/b', 'lock', 'a')).toMatchObject({
+      status: 0,
+      stdout: '',
+      stderr: expect.stringMatching(note),
+    })
     expect(theirs('-group=a/b', 'lock', 'b')).toEqual(said(1, '', 'Error locking: semaphore is at 0\n'))
+    expect(ours('-group=a/b', 'unlock', 'a')).toEqual(DONE)
+    expect(ours('-group=a/b', '--store=v3', 'set-max', '0').status).toBe(0)
+    expect(ours('-group=a/b', '--store=v2', 'set-max', '1').status).toBe(0)
+    expect(theirs('-group=a/b', 'lock', 'b')).toEqual(DONE)
+    expect(ours('-group=a/b', 'status')).toEqual(held('b'))
   })
 
   test('has a lock of its own beside one in v3: ours refuses, and what it says helps', () => {

@@ -27,10 +27,13 @@ class Stores extends StoreDouble {
 }
 
 class Bench extends StoreBench<Stores> {
+  /** The groups of which it was told that v2 is closed now. */
+  readonly closed: string[] = []
+
   constructor(documents: Partial<Record<StoreName, string>> = {}) {
     super(new Stores())
     const { v2, v3 } = this.store
-    this.store.both = bothStores(this.runner.kernel, { v2: v2.port, v3: v3.port })
+    this.store.both = bothStores(this.runner.kernel, { v2: v2.port, v3: v3.port }, (group) => this.closed.push(group))
     for (const name of ['v2', 'v3'] as const) this.put(name, documents[name])
   }
 
@@ -95,6 +98,21 @@ describe('the lock is found', () => {
     const bench = new Bench()
     expect(bench.run(ctlStatus(''))).toEqual({ kind: 'done', lines: ['Available: 1', 'Max: 1'] })
     expect([bench.semaphore('v2'), bench.semaphore('v3')]).toEqual([undefined, undefined])
+  })
+})
+
+describe("that Flatcar's locksmith is shut out", () => {
+  test.each([
+    ['told once for a new lock', {}, ['']],
+    ['told once for a lock that v3 alone had', { v3: ITS_FRESH }, ['']],
+    ['not told where the lock is in v2', { v2: ITS_FRESH }, []],
+    ['not told where an operator has closed v2', { v2: CLOSED, v3: ITS_FRESH }, []],
+  ])('is %s', (_, documents, told) => {
+    const bench = new Bench(documents)
+    bench.run(ctlStatus(''))
+    expect(bench.closed).toEqual([])
+    for (const program of [ctlSetMax('', 2), ctlLock('', 'a')]) bench.run(program)
+    expect(bench.closed).toEqual(told)
   })
 })
 

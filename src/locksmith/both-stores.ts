@@ -22,8 +22,11 @@ export const NO_V2_STORE = 'etcd does not serve its v2 store there; up to 3.5 it
 
 export type StorePorts = Readonly<Record<StoreName, Port>>
 
-/** Takes reads and writes of a semaphore; all else goes to v3. */
-export function bothStores(kernel: Kernel, ports: StorePorts): Port {
+/**
+ * Takes reads and writes of a semaphore; all else goes to v3.
+ * @param onV2Closed is told of a group that had nothing in v2, and has a signpost now: Flatcar's locksmith gets no slot of it
+ */
+export function bothStores(kernel: Kernel, ports: StorePorts, onV2Closed: (group: string) => void): Port {
   const name = 'both stores'
   const host: Host = {
     name,
@@ -36,8 +39,9 @@ export function bothStores(kernel: Kernel, ports: StorePorts): Port {
   return (envelope, reply) => {
     const { request } = envelope as StoreEnvelope
     const key = keyOf(request)
-    if (key === undefined || groupOfKey(key) === undefined) return ports.v3(envelope, reply)
-    const program: Program<unknown> = request.kind === 'txn' ? write(key, request) : read(key)
+    const group = key === undefined ? undefined : groupOfKey(key)
+    if (key === undefined || group === undefined) return ports.v3(envelope, reply)
+    const program: Program<unknown> = request.kind === 'txn' ? write(key, request, () => onV2Closed(group)) : read(key)
     kernel.start(name, host, program, (ending) => {
       if (ending.kind === 'threw') throw ending.error
       if (ending.kind === 'returned') reply.answer(ending.value)
@@ -83,7 +87,7 @@ function* read(key: string): Program<Outcome<RangeAnswer>> {
 }
 
 /** Only the last step writes the lock, so whatever ends before it is a `fail`. */
-function* write(key: string, request: Txn): Program<Outcome<TxnAnswer>> {
+function* write(key: string, request: Txn, onV2Closed: () => void): Program<Outcome<TxnAnswer>> {
   const found = yield* find(key)
   if (!('store' in found)) return fail(found.reason)
   const { store, other } = found
@@ -100,6 +104,7 @@ function* write(key: string, request: Txn): Program<Outcome<TxnAnswer>> {
       return fail(`${why}: say --store ${store} if nobody uses it there`)
     }
     if (!signed.value.succeeded) return fail(`the lock in etcd's ${elsewhere} store changed meanwhile`)
+    if (elsewhere === 'v2' && other.document === undefined) onV2Closed()
   }
   if (store === 'v3') return yield* ask<TxnAnswer>(store, request)
   // What hangs on keys of v3, as where airlock has a say, cannot be compared there. Airlock itself is shut out by then.

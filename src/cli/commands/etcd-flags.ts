@@ -66,14 +66,6 @@ export function accessOf(flags: Omit<EtcdFlags, 'endpoint'>): EtcdAccess {
   return { ...(tls ? { tls } : {}), ...(user ? { user } : {}) }
 }
 
-/**
- * gRPC names an IP address in its TLS handshake, where RFC 6066 wants a name or nothing. Node believes the right
- * certificates all the same, but would print that this is deprecated, and whoever reads it can do nothing about it.
- */
-export function hushGrpc(): void {
-  process.noDeprecation = true
-}
-
 function tlsOf({ etcdCafile, etcdCertfile, etcdKeyfile }: Omit<EtcdFlags, 'endpoint'>): EtcdTls | undefined {
   const authorities = etcdCafile ? certificates('etcd-cafile', etcdCafile).pem : undefined
   const client = together({ 'etcd-certfile': etcdCertfile, 'etcd-keyfile': etcdKeyfile }, pairOf)

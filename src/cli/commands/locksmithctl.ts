@@ -7,9 +7,9 @@ import { type Command, InvalidArgumentError, Option } from 'commander'
 import { printableLine } from '../../reporting/printable.ts'
 import { fail, ok, type Outcome, unknown } from '../../runtime/operation.ts'
 import { print, warn } from '../terminal.ts'
-import { accessOf, type EtcdFlags, endpointsOf, etcdFlags, fromEnvironment, hushGrpc } from './etcd-flags.ts'
+import { accessOf, type EtcdFlags, endpointsOf, etcdFlags, fromEnvironment } from './etcd-flags.ts'
 import { openLockStore, type StoreFlag, storeFlag } from './lock-store.ts'
-import { type CtlDependencies, type CtlExit, locksmithctl } from './locksmithctl-run.ts'
+import { CTL_EXIT, type CtlDependencies, type CtlExit, locksmithctl } from './locksmithctl-run.ts'
 import { CTL_USAGE } from './locksmithctl-usage.ts'
 
 /** Locksmith's; every flag can come from the environment, as `LOCKSMITHCTL_<FLAG>`. */
@@ -51,8 +51,15 @@ export async function locksmithctlCommand(
     group: options.group,
     timeoutMs: options.timeout,
   }
+  const causes: string[] = []
   try {
-    return await locksmithctl(args, thisMachine(options))
+    const exit = await locksmithctl(
+      args,
+      thisMachine(options, (line) => causes.push(line)),
+    )
+    // after locksmith's own words, which scripts read
+    if (exit !== CTL_EXIT.ok) for (const line of causes) warn(line)
+    return exit
   } finally {
     leaveSoon()
   }
@@ -68,13 +75,20 @@ export function milliseconds(text: string): number {
 }
 
 /** This machine. gRPC is loaded only when it is needed: it takes longer than the rest together. */
-const thisMachine = (options: CtlOptions): CtlDependencies => ({
+const thisMachine = (options: CtlOptions, onHandshake: (line: string) => void): CtlDependencies => ({
   openStore: async (kernel, urls, defaultWithinMs) => {
     const access = accessOf(options)
-    hushGrpc()
     const onFailure = options.debug ? (url: string, why: string) => warn(printableLine(`${url}: ${why}`)) : () => {}
     const { store: name } = options
-    const store = await openLockStore({ store: name, kernel, endpoints: urls, defaultWithinMs, access, onFailure })
+    const store = await openLockStore({
+      store: name,
+      kernel,
+      endpoints: urls,
+      defaultWithinMs,
+      access,
+      onFailure,
+      onHandshake,
+    })
     return { port: store.port, [Symbol.asyncDispose]: async () => store[Symbol.dispose]() }
   },
   openWire: async (kernel, url) => {

@@ -14,7 +14,7 @@ import type { HttpOptions } from '../../worlds/docker/http/program-server.ts'
 import { EXIT, type ExitCode, UsageError, stackOf } from '../exit.ts'
 import { Interrupt } from '../interrupt.ts'
 import { print, warn } from '../terminal.ts'
-import { accessOf, type EtcdFlags, endpointsOf, etcdFlags, hushGrpc } from './etcd-flags.ts'
+import { accessOf, type EtcdFlags, endpointsOf, etcdFlags } from './etcd-flags.ts'
 import { openLockStore, type StoreFlag } from './lock-store.ts'
 import { leaveSoon, milliseconds } from './locksmithctl.ts'
 import { operatorRunner, type Run } from './operator-runner.ts'
@@ -115,10 +115,9 @@ export async function onEtcd(
   const { timeout: defaultWithinMs, store: name = 'v3' } = options
   const endpoints = endpointsOf(options.endpoint)
   const access = accessOf(options)
-  hushGrpc()
   using runner = liveRunner(Date.now())
   const { kernel } = runner
-  using store = await openLockStore({ store: name, kernel, endpoints, defaultWithinMs, access })
+  using store = await openLockStore({ store: name, kernel, endpoints, defaultWithinMs, access, onHandshake: warn })
   const run = operatorRunner(kernel, { [STORE_PORT]: store.port }, () => {})
   const exit = await work({ kernel, store: store.port, endpoints, run })
   leaveSoon()

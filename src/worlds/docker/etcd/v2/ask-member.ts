@@ -29,8 +29,8 @@ export type KeyAnswer =
   | { readonly kind: 'absent' | 'conflict'; readonly index: number }
   /** The v2 store says why not. */
   | { readonly kind: 'refused'; readonly outcome: Outcome<never> }
-  /** The member answers, but not as a v2 store does. */
-  | { readonly kind: 'no store' }
+  /** The member answers, but not as a v2 store does. `why`: nor in HTTP. */
+  | { readonly kind: 'no store'; readonly why?: string }
   /** `fail`: nothing was sent. */
   | { readonly kind: 'silent'; readonly outcome: Outcome<never>; readonly why: string }
 
@@ -86,7 +86,9 @@ const NOT_HTTP = /^(HPE_.*|ECONNRESET|ERR_SSL_TLSV1_ALERT_NO_APPLICATION_PROTOCO
 
 function failure(error: Error, method: KeyRequest['method'], sent: boolean, signal: AbortSignal): KeyAnswer {
   const why = signal.aborted ? SILENT : error.message
-  if (method === 'GET' && 'code' in error && NOT_HTTP.test(String(error.code))) return { kind: 'no store' }
+  const code = 'code' in error ? String(error.code) : ''
+  const hungUpUnasked = code === 'ECONNRESET' && !sent // as whoever speaks no TLS does
+  if (method === 'GET' && NOT_HTTP.test(code) && !hungUpUnasked) return { kind: 'no store', why }
   return { kind: 'silent', why, outcome: sent ? unknown(why) : fail(FAILURES.unreachable) }
 }
 

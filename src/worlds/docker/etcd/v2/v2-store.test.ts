@@ -118,6 +118,11 @@ test('a port for gRPC alone serves no v2 store; a port where nobody listens says
   expect(failures).toEqual([expect.stringContaining('ECONNREFUSED')])
 })
 
+test('a hang-up before there is TLS says nothing of the store', async () => {
+  const plain = await listening(createTcpServer((socket) => void socket.resume().end()))
+  expect(await ask([plain.replace('http', 'https')], READ)).toEqual(fail(FAILURES.unreachable))
+})
+
 test.each(['GET', 'PUT'] as const)('a %s that was sent and not answered in time may have happened', async (method) => {
   const time = new AbortController()
   const url = await listening(createServer(() => time.abort()))

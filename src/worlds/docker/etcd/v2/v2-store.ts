@@ -111,7 +111,7 @@ export class V2Store implements Disposable {
     const { access, withinMs, onFailure } = this.#options
     const signal = AbortSignal.any([this.#closing.signal, AbortSignal.timeout(withinMs)])
     const answer = await askMember(url, request, access, signal)
-    if (answer.kind === 'silent') onFailure(url, answer.why)
+    if ('why' in answer) onFailure(url, answer.why)
     return answer
   }
 }
