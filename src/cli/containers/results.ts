@@ -44,10 +44,10 @@ export async function conclude(trial: Trial, about: AboutRun, directory: Contain
 }
 
 function toldOf(
-  { runs, ended, faults, refused, checked, unchecked, goals, found }: ContainerHunt,
+  { runs, ended, faults, refused, checked, unchecked, goals, gone, found }: ContainerHunt,
   seed: number,
 ): HuntedContainers {
-  const told = { seed, runs, ended, faults, refused, checked, unchecked, goals }
+  const told = { seed, runs, ended, faults, refused, checked, unchecked, goals, ...(gone && { gone }) }
   if (!found) return told
   const { run, seen, of, from, runs: smaller } = found
   return { ...told, found: { run, seen, of, fromSteps: from.steps.length, runs: smaller } }

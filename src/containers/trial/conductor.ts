@@ -15,6 +15,8 @@ export interface Trial {
   readonly services: readonly string[]
   readonly events: readonly TrialEvent[]
   readonly judgement: WorkloadJudgement
+  /** Which services were not there in the end, in words. Absent: all were. */
+  readonly gone?: readonly string[]
   /** The end of what each service printed. */
   readonly logs: Readonly<Record<string, string>>
 }
@@ -57,7 +59,8 @@ export async function runTrial(schedule: FaultSchedule, options: TrialOptions): 
     services = subject.services
     const judgement = await conduct(schedule, subject, events, { clock: sinceNow(options.clock), signal, tell })
     trial = { schedule, services, events, judgement, logs: {} }
-    trial = { ...trial, logs: await logsOf(subject) }
+    const gone = (await subject.gone?.()) ?? []
+    trial = { ...trial, ...(gone.length > 0 && { gone }), logs: await logsOf(subject) }
     return trial
   } catch (error) {
     const judgement = { ...judge(events.filter(isOfWorkload)), unready: `the harness failed (${reasonOf(error)})` }

@@ -52,6 +52,8 @@ export interface ContainerHunt {
   readonly unchecked: number
   /** What at least one of its runs should do. */
   readonly goals: readonly WorkloadGoal[]
+  /** Which services were not there at the end of any of its runs, in words. Absent: all were. */
+  readonly gone?: readonly string[]
   readonly found?: Found
   /** The last run that was played to its end; undefined: none was. */
   readonly last?: Trial
@@ -69,6 +71,7 @@ export async function huntContainers(options: HuntOptions): Promise<ContainerHun
   let runs = 0
   const ends = { checked: 0, unchecked: 0 }
   let goals: readonly WorkloadGoal[] = []
+  const gone = new Set<string>()
   let last: Trial | undefined
   const play = async (schedule: FaultSchedule, smaller?: true): Promise<Trial | undefined> => {
     const trial = await unlessGivenUp(runTrial(schedule, options), signal)
@@ -76,12 +79,14 @@ export async function huntContainers(options: HuntOptions): Promise<ContainerHun
     runs++
     if (faultsIn(trial) > 0) ends[trial.judgement.unchecked === undefined ? 'checked' : 'unchecked']++
     tried.add(trial)
+    for (const each of trial.gone ?? []) gone.add(each)
     goals = goalsOf([{ goals }, trial.judgement])
     onRun?.({ run: runs, trial, ...(smaller && { smaller }) })
     return trial
   }
   const ended = (how: ContainerHunt['ended'], found?: Found): ContainerHunt => ({
     ...{ runs, ms: clock.now() - began, ended: how, faults: tried.faults, refused: tried.refused, ...ends, goals },
+    ...(gone.size > 0 && { gone: [...gone] }),
     ...(found && { found }),
     ...(last && { last }),
   })

@@ -8,6 +8,8 @@ export interface Subject extends AsyncDisposable, Pick<RunningServices, 'down'> 
   readonly hands: ContainerHands
   /** The workload's commands. */
   readonly runner: CommandRunner
+  /** Which are not there, whether that breaks a promise or not: `seed has ended`. */
+  gone?(): Promise<readonly string[]>
   /** The end of what a service printed. */
   logOf(service: string): Promise<string>
 }

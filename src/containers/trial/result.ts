@@ -35,7 +35,7 @@ export interface ContainerResult extends TriedServices {
 export interface HuntedContainers
   extends
     Pick<ContainerHunt, 'runs' | 'ended' | 'faults' | 'refused'>,
-    Partial<Pick<ContainerHunt, 'checked' | 'unchecked'>> {
+    Partial<Pick<ContainerHunt, 'checked' | 'unchecked' | 'gone'>> {
   readonly seed: number
   readonly goals: readonly WorkloadGoal[]
   readonly found?: {

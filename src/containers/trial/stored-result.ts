@@ -19,6 +19,7 @@ const shown = z.looseObject({
   hunt: z
     .looseObject({
       ...{ seed: number, runs: number, faults: z.record(text, number), refused: z.record(text, text), goals },
+      gone: z.array(text).optional(),
       found: z.looseObject({ run: number, seen: number, of: number, fromSteps: number, runs: number }).optional(),
     })
     .optional(),
@@ -31,6 +32,7 @@ const shown = z.looseObject({
     ),
     goals,
   }),
+  gone: z.array(text).optional(),
   logs: z.record(text, text),
   events: z.array(
     z.discriminatedUnion('kind', [
@@ -56,6 +58,6 @@ export function parseContainerResult(written: string): ContainerResult {
   const [issue] = shown.safeParse(raw).error?.issues ?? []
   if (issue) throw new FaultScheduleInvalid(`${issue.path.join('.')}: ${issue.message}`)
   // not what zod makes of it, which has the fields in another order
-  const { services, events, judgement, logs, schedule: _, ...head } = raw as Written
-  return { ...head, trial: { schedule, services, events, judgement, logs } }
+  const { services, events, judgement, gone, logs, schedule: _, ...head } = raw as Written
+  return { ...head, trial: { schedule, services, events, judgement, ...(gone && { gone }), logs } }
 }

@@ -26,10 +26,11 @@ export function containerHeadline(result: ContainerResult): string {
       const faults = Object.values(result.hunt?.faults ?? {}).reduce((all, times) => all + times, 0)
       const { unchecked = 0 } = result.hunt ?? {}
       const but = unchecked === 0 ? '' : `; ${count(unchecked, 'run')} never came to the last check`
+      const gone = (result.hunt?.gone ?? result.trial.gone ?? []).map((words) => `; ${words}`).join('')
       const through = result.hunt
         ? `${count(result.hunt.runs, 'run')} with ${count(faults, 'fault')}`
         : count(faultsIn(result.trial), 'fault')
-      return `${count(held, 'promise holds', 'promises hold')}, through ${through}${but}.`
+      return `${count(held, 'promise holds', 'promises hold')}, through ${through}${but}${shortened(gone, LONGEST)}.`
     }
   }
 }

@@ -1,8 +1,11 @@
 import { expect, test } from '@jest/globals'
 import { faultScheduleOf } from '../../containers/trial/codec.ts'
-import { runTrial } from '../../containers/trial/conductor.ts'
+import { runTrial, type Trial } from '../../containers/trial/conductor.ts'
+import { huntContainers } from '../../containers/trial/hunt.ts'
+import type { StartSubject } from '../../containers/trial/ports.ts'
 import { type ContainerResult, formatContainerResult, replayableOf, verdictOf } from '../../containers/trial/result.ts'
 import { shop } from '../../containers/trial/shop-fixture.ts'
+import { parseContainerResult } from '../../containers/trial/stored-result.ts'
 import { containerHeadline } from './headline.ts'
 import { containerPage } from './page.ts'
 import { containerSummary } from './summary.ts'
@@ -109,4 +112,23 @@ test('a stored result has all that a replay takes', async () => {
     ...{ compose: ['compose.yaml'], workload: 'test:/test', verdict: 'violated' },
     schedule: result.trial.schedule,
   })
+})
+
+test('what holds while a service is gone says so, of a hunt whichever run it was in', async () => {
+  const world = shop()
+  const gone = async () => (world.counts.started === 1 ? ['c has ended'] : [])
+  const start: StartSubject = async (signal) => ({ ...(await world.start(signal)), gone })
+  const options = { start, clock: world.clock, signal: new AbortController().signal }
+  const trials: Trial[] = []
+  const hunt = await world.clock.through(
+    huntContainers({
+      ...{ ...options, seed: 1, lastsMs: 1_000, budgetMs: 600_000, maxRuns: 2 },
+      onRun: ({ trial }) => void trials.push(trial),
+    }),
+  )
+  const result = await resultOf([])
+  const stored = parseContainerResult(formatContainerResult({ ...result, trial: trials[0]! }))
+  expect(containerHeadline(stored)).toBe('2 promises hold, through 0 faults; c has ended.')
+  const { found: _, ...told } = hunt
+  expect(containerHeadline({ ...result, hunt: { ...told, seed: 1 } })).toMatch(/2 runs .*; c has ended\.$/)
 })
