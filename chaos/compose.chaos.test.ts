@@ -45,6 +45,7 @@ async function project(text: string): Promise<Project> {
 }
 
 const shop = `
+name: shop
 x-node: &node { image: "\${IMAGE}", entrypoint: [node, -e], init: true, stop_grace_period: 0s }
 services:
   web:
@@ -55,7 +56,7 @@ services:
       - |
         const files = fs.readdirSync('/context').join()
         if (fs.statSync('/scratch').uid !== 7) process.exit(1)
-        dns.lookup('linked', (error) => error && process.exit(1))
+        for (const name of ['linked', 'shop-db-1', 'db.shop_default']) dns.lookup(name, (error) => error && process.exit(1))
         http.createServer(async (_, answer) => answer.end(await (await fetch('http://store:81')).text() + files)).listen(80)
     scale: 2
     ports: ["\${PORT:-18099}:80"]
@@ -132,6 +133,7 @@ services:
   expect(await services.down(new AbortController().signal)).toEqual([
     { service: 'fails', how: 'ended with 7', output: 'ready' },
   ])
+  expect(await services.gone()).toEqual(['fails has ended', 'done has ended'])
 })
 
 test('so is one that ends soon after a new start; and that of the commands may not end at all', async () => {

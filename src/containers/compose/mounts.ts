@@ -2,14 +2,18 @@
 
 import { type Context, pathOf } from './context.ts'
 import type { Field } from './field.ts'
+import { outerNames } from './outer-names.ts'
 import type { Mount } from './project.ts'
 
-export function mountsOf(service: Field, context: Context): readonly Mount[] {
+export function mountsOf(service: Field, root: Field, context: Context): readonly Mount[] {
+  const { keyOf } = outerNames(root, 'volumes', context)
   const volumes = (service.get('volumes')?.items() ?? []).flatMap((field) =>
     field.kind === 'mapping' ? long(field, context) : short(field, context),
   )
   const tmpfs = (service.get('tmpfs')?.items() ?? []).map(tmpfsOf)
-  return [...volumes, ...tmpfs]
+  return [...volumes, ...tmpfs].map((mount) =>
+    mount.kind === 'volume' && mount.source !== undefined ? { ...mount, source: keyOf(mount.source) } : mount,
+  )
 }
 
 /** A path of Windows has a colon of its own. */
@@ -47,8 +51,18 @@ function long(field: Field, context: Context): readonly Mount[] {
   if (type === 'bind') {
     if (source === undefined) return field.fail('one with its source')
     const inner = field.get('bind')
-    const options = [inner?.get('propagation')?.text(), inner?.get('selinux')?.text()].filter((it) => it !== undefined)
-    return [bind(field, { source: pathOf(source, context), target, readOnly, options }, context)]
+    const [path, label] = [pathOf(source, context), inner?.get('selinux')?.text()]
+    const options = [inner?.get('propagation')?.text(), label].filter((it) => it !== undefined)
+    const isMade = inner?.get('create_host_path')?.flag() ?? true
+    // the engine knows best what is there, since it may be another machine; but what it labels, it also makes
+    if (!isMade && label && context.files.kindOf(path) === undefined) source.fail('a path that is there')
+    return [
+      bind(
+        field,
+        { source: path, target, readOnly, options, ...(!isMade && !label && { mustBeThere: true }) },
+        context,
+      ),
+    ]
   }
   if (type === 'volume') {
     const volume = field.get('volume')

@@ -2,18 +2,19 @@
 
 import type { Context } from './context.ts'
 import type { Field } from './field.ts'
+import { type OuterNames, outerNames } from './outer-names.ts'
 import type { Attachment, Membership } from './project.ts'
 
 /** The one for services that name none. */
 export const DEFAULT_NETWORK = 'default'
 
-export function attachmentOf(service: Field, name: string, context: Context): Attachment {
+export function attachmentOf(service: Field, name: string, root: Field, context: Context): Attachment {
   const mode = service.get('network_mode')
   const [kind = '', other = ''] = mode?.text().split(':') ?? []
   switch (kind) {
     case '':
     case 'bridge':
-      return { kind: 'networks', networks: membershipsOf(service, name) }
+      return { kind: 'networks', networks: membershipsOf(service, name, outerNames(root, 'networks', context)) }
     case 'none':
       return { kind }
     case 'host':
@@ -26,16 +27,24 @@ export function attachmentOf(service: Field, name: string, context: Context): At
   }
 }
 
-function membershipsOf(service: Field, name: string): readonly Membership[] {
+function membershipsOf(service: Field, name: string, { keyOf, nameOf }: OuterNames): readonly Membership[] {
   const container = service.get('container_name')?.text()
   const always = container === undefined ? [name] : [name, container]
-  const networks = service.get('networks')
-  if (networks === undefined) return [{ network: DEFAULT_NETWORK, aliases: always }]
-  if (networks.kind !== 'mapping') return networks.texts().map((network) => ({ network, aliases: always }))
-  return networks.entries().map(([network, field]) => ({
-    network,
-    aliases: [...always, ...(field.get('aliases')?.texts() ?? [])],
-    ipv4: field.get('ipv4_address')?.text(),
-    ipv6: field.get('ipv6_address')?.text(),
-  }))
+  return [...Map.groupBy(namedIn(service.get('networks')), ([key]) => keyOf(key))].map(([network, same]) => {
+    const all = (key: string): readonly string[] => same.flatMap(([, field]) => field?.get(key)?.texts() ?? [])
+    return {
+      network,
+      domain: nameOf(network),
+      aliases: [...always, ...all('aliases')],
+      ipv4: all('ipv4_address')[0],
+      ipv6: all('ipv6_address')[0],
+    }
+  })
+}
+
+/** Each with what the service says of it. */
+function namedIn(networks: Field | undefined): readonly (readonly [string, Field?])[] {
+  const named =
+    networks?.kind === 'mapping' ? networks.entries() : (networks?.texts() ?? []).map((key) => [key] as const)
+  return named.length > 0 ? named : [[DEFAULT_NETWORK]]
 }

@@ -107,7 +107,13 @@ export interface Port {
 }
 
 export type Mount = { readonly target: string; readonly readOnly: boolean } & (
-  | { readonly kind: 'bind'; readonly source: string; readonly options: readonly string[] }
+  | {
+      readonly kind: 'bind'
+      readonly source: string
+      readonly options: readonly string[]
+      /** Absent: where there is nothing, the engine makes a folder. */
+      readonly mustBeThere?: true
+    }
   /** Without a source it has no name, and is new for each container. */
   | { readonly kind: 'volume'; readonly source?: string | undefined; readonly noCopy: boolean }
   | {
@@ -133,6 +139,8 @@ export type Attachment =
 
 export interface Membership {
   readonly network: string
+  /** What Compose calls the network. Each name in it is also found with a dot and this after it. */
+  readonly domain: string
   readonly aliases: readonly string[]
   readonly ipv4?: string | undefined
   readonly ipv6?: string | undefined
@@ -155,8 +163,18 @@ export interface Network {
   readonly options: Readonly<Record<string, string>>
   readonly internal: boolean
   readonly ipv6: boolean
-  /** Only where a service wants an address of it: two projects could not have the same otherwise. */
-  readonly subnets: readonly { readonly subnet: string; readonly gateway?: string | undefined }[]
+  readonly subnets: readonly Subnet[]
+  /** A service wants an address of its subnets, so no others will do. */
+  readonly hasFixedAddresses: boolean
+}
+
+export interface Subnet {
+  readonly subnet: string
+  readonly gateway?: string | undefined
+  /** The part of it from which the engine chooses. */
+  readonly range?: string | undefined
+  /** Addresses that it gives to nobody, by name. */
+  readonly reserved: Readonly<Record<string, string>>
 }
 
 export interface Volume {

@@ -3,6 +3,7 @@
 import type { Context } from './context.ts'
 import type { Field } from './field.ts'
 import { DEFAULT_NETWORK } from './networks.ts'
+import { isExternal } from './outer-names.ts'
 import type { Network, Service, Volume } from './project.ts'
 import { valuesOf } from './variables.ts'
 
@@ -28,8 +29,7 @@ export function networksOf(root: Field, services: readonly Service[], context: C
     if (field && driver !== undefined && driver !== 'bridge') {
       context.note(field.place, `${field.name} is a bridge on this host, and no ${driver}`)
     }
-    const hasAddresses = members.some(({ ipv4, ipv6 }) => ipv4 !== undefined || ipv6 !== undefined)
-    const ipam = hasAddresses ? (field?.get('ipam')?.get('config')?.items() ?? []) : []
+    const ipam = field?.get('ipam')?.get('config')?.items() ?? []
     return {
       name,
       options: driver === undefined || driver === 'bridge' ? valuesOf(field?.get('driver_opts'), context) : {},
@@ -37,8 +37,11 @@ export function networksOf(root: Field, services: readonly Service[], context: C
       ipv6: field?.get('enable_ipv6')?.flag() ?? false,
       subnets: ipam.flatMap((each) => {
         const subnet = each.get('subnet')?.text()
-        return subnet === undefined ? [] : [{ subnet, gateway: each.get('gateway')?.text() }]
+        if (subnet === undefined) return []
+        const [gateway, range] = [each.get('gateway')?.text(), each.get('ip_range')?.text()]
+        return [{ subnet, gateway, range, reserved: valuesOf(each.get('aux_addresses'), context) }]
       }),
+      hasFixedAddresses: members.some(({ ipv4, ipv6 }) => ipv4 !== undefined || ipv6 !== undefined),
     }
   })
 }
@@ -74,10 +77,4 @@ function isElsewhere(volume: Field): boolean {
   const options = volume.get('driver_opts')?.pairs()
   if ((volume.get('driver')?.text() ?? 'local') !== 'local') return true
   return options?.has('device') === true && options.get('type') !== 'tmpfs'
-}
-
-/** Early releases of Compose had its name below `external`. */
-function isExternal(field: Field): boolean {
-  const external = field.get('external')
-  return external !== undefined && (external.kind === 'mapping' || external.flag())
 }

@@ -12,6 +12,7 @@ import { mountsOf } from './mounts.ts'
 import { attachmentOf } from './networks.ts'
 import { portsOf } from './ports.ts'
 import type { Dependency, Restart, Service, Ulimit } from './project.ts'
+import { securityOf } from './security.ts'
 import { environmentOf, valuesOf } from './variables.ts'
 
 /** @param root the whole file */
@@ -40,9 +41,9 @@ export function serviceOf(name: string, field: Field, root: Field, context: Cont
     dependsOn: dependenciesOf(field),
     ports: portsOf(field.get('ports')),
     expose: texts('expose'),
-    mounts: mountsOf(field, context),
+    mounts: mountsOf(field, root, context),
     files: innerFilesOf(field, root, context),
-    network: attachmentOf(field, name, context),
+    network: attachmentOf(field, name, root, context),
     restart: restartOf(field),
     stopSignal: text('stop_signal'),
     stopGraceMs: field.get('stop_grace_period')?.duration(),
@@ -58,7 +59,7 @@ export function serviceOf(name: string, field: Field, root: Field, context: Cont
     capAdd: texts('cap_add'),
     capDrop: texts('cap_drop'),
     groupAdd: texts('group_add'),
-    securityOpt: texts('security_opt').map((option) => option.replace(/^([\w-]+)=/, '$1:')),
+    securityOpt: securityOf(field.get('security_opt'), context),
     devices: texts('devices'),
     dns: texts('dns'),
     dnsSearch: texts('dns_search'),

@@ -2,6 +2,7 @@
 
 import { setTimeout as pause } from 'node:timers/promises'
 import type Dockerode from 'dockerode'
+import { markOfServer } from '../../../containers/compose/roles.ts'
 import type { Down } from '../../../containers/contract.ts'
 import { oneLine } from '../engine/errors.ts'
 import { linesOf } from '../machines/container.ts'
@@ -37,6 +38,8 @@ export class ServiceContainer {
   readonly #docker: Dockerode
   readonly #run: Run
   readonly #image: string
+  /** Why it may not end; undefined: it may. */
+  readonly #mark: string | undefined
   #container: Dockerode.Container | undefined
   #ports: HostPorts = []
   #sharedWith: string | undefined
@@ -50,6 +53,7 @@ export class ServiceContainer {
     this.#run = run
     this.copy = copy
     this.#image = image
+    this.#mark = markOfServer(copy.service, run.project.services)
   }
 
   get container(): Dockerode.Container {
@@ -62,14 +66,14 @@ export class ServiceContainer {
     return this.#ports
   }
 
-  /** A line for each port that is not where the file wants it. */
-  get movedPorts(): readonly string[] {
+  /** A line for each port that is not where the file wants it, with what it is about: the next start finds yet another. */
+  get movedPorts(): readonly { readonly line: string; readonly about: string }[] {
     const { service, name, number } = this.copy
     return this.#ports.flatMap(({ container, host }, at) => {
       const wanted = number === 1 ? service.ports[at]?.host : undefined
-      return wanted === undefined || wanted === host
-        ? []
-        : [`port ${container} of ${name} is at ${host} on this host, since ${wanted} is taken`]
+      if (wanted === undefined || wanted === host) return []
+      const port = `port ${container} of ${name}`
+      return [{ line: `${port} is at ${host} on this host, since ${wanted} is taken`, about: `${port} at ${wanted}` }]
     })
   }
 
@@ -104,7 +108,7 @@ export class ServiceContainer {
     }
   }
 
-  /** Waits until it has run for a moment, or is well if it has a health check; one that ends with 0 has done its work. */
+  /** Waits until it has run for a moment, or is well if it has a health check; a job that ends with 0 has done its work. */
   awaitReady(signal: AbortSignal): Promise<State> {
     return (this.#ready ??= this.#becomesReady(signal))
   }
@@ -118,7 +122,7 @@ export class ServiceContainer {
     await this.#await(signal, async () => false, Number.POSITIVE_INFINITY)
   }
 
-  /** @throws ServiceFailed when it has ended with anything but 0 */
+  /** @throws ServiceFailed when it has ended with anything but 0, or is no job */
   look(): Promise<State> {
     return this.#await(new AbortController().signal, async () => true)
   }
@@ -136,10 +140,23 @@ export class ServiceContainer {
       if (wellSince !== state.StartedAt && (await probe?.isWell(state))) wellSince = state.StartedAt
       const isWell = probe && wellSince === state.StartedAt
       const [isAgain, leftMs] = [state.StartedAt !== this.#startedAt, giveUpAt - performance.now()]
-      const end = endOf({ state, restarts, isAgain, ageMs, isWell, isServer, leftMs })
+      const end = endOf({
+        state,
+        restarts,
+        isAgain,
+        ageMs,
+        isWell,
+        isServer,
+        mustStay: this.#mark !== undefined,
+        leftMs,
+      })
       if (end.kind === 'up') return undefined
       if (end.kind === 'down') return { service: this.copy.name, how: end.how, output: await this.log(LOG_LINES) }
     }
+  }
+
+  async runs(): Promise<boolean> {
+    return !hasEnded((await this.container.inspect()).State)
   }
 
   /** @throws ServiceFailed when it has ended with 0, which is no fault of a service, and leaves commands nowhere to run */
@@ -166,7 +183,7 @@ export class ServiceContainer {
     const others = service.network.kind === 'networks' ? service.network.networks.slice(1) : []
     for (const membership of others) {
       const network = this.#docker.getNetwork(networkName(this.#run, membership.network))
-      await network.connect({ Container: container.id, EndpointConfig: endpoint(membership, this.copy) })
+      await network.connect({ Container: container.id, EndpointConfig: endpoint(this.#run, membership, this.copy) })
     }
     const written = service.files.flatMap((file) =>
       'content' in file ? [{ ...file, path: file.target.slice(1), content: Buffer.from(file.content) }] : [],
@@ -203,8 +220,9 @@ export class ServiceContainer {
       signal.throwIfAborted()
       const { State: state } = await this.container.inspect()
       if (hasEnded(state)) {
-        if (state.ExitCode === 0) return 'done'
-        throw await this.#withLog(howItEnded(state))
+        if (state.ExitCode !== 0) throw await this.#withLog(howItEnded(state))
+        if (this.#mark === undefined) return 'done'
+        throw await this.#withLog(`ended with 0, though it has ${this.#mark} and nothing waits for it to complete`)
       }
       if (state.Health?.Status === 'unhealthy') throw await this.#withLog(unhealthy(state))
       this.#startedAt = state.StartedAt

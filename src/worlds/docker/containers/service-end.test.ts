@@ -5,7 +5,7 @@ const state = (Status: string, ExitCode = 0) => ({ Status, ExitCode, Restarting:
 
 function said(look: Partial<Look>): string {
   const usual = { restarts: 0, isAgain: false, ageMs: 600, isWell: undefined, isServer: false, leftMs: 60_000 }
-  const end = endOf({ state: state('running'), ...usual, ...look })
+  const end = endOf({ state: state('running'), mustStay: false, ...usual, ...look })
   return end.kind === 'down' ? end.how : end.kind
 }
 
@@ -21,6 +21,7 @@ test.each<[string, Partial<Look>, string]>([
     { state: state('exited'), isAgain: true, isServer: true },
     'ended with 0',
   ],
+  ['that is to stay, and ends well by itself', { state: state('exited'), mustStay: true }, 'ended with 0'],
   ['just after a kill', { isAgain: true, ageMs: 2_000 }, 'not-yet'],
   ['some time after it', { isAgain: true, ageMs: 5_000 }, 'up'],
   ['that its policy has just started', { ...LOOPS, ageMs: 8_000 }, 'not-yet'],

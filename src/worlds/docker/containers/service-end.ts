@@ -22,16 +22,18 @@ export interface Look {
   readonly isWell: boolean | undefined
   /** It has a health check or a port, and so no work that is ever done. */
   readonly isServer: boolean
+  /** The file itself says so, and not only its image: it is no job, whenever it ends. */
+  readonly mustStay: boolean
   /** How long it may yet take to come up; below 0: for so long it is late. */
   readonly leftMs: number
 }
 
 export type End = { readonly kind: 'up' | 'not-yet' } | { readonly kind: 'down'; readonly how: string }
 
-export function endOf({ state, restarts, isAgain, ageMs, isWell, isServer, leftMs }: Look): End {
+export function endOf({ state, restarts, isAgain, ageMs, isWell, isServer, mustStay, leftMs }: Look): End {
   const late = (how: string, isLate = leftMs < 0): End => (isLate ? { kind: 'down', how } : { kind: 'not-yet' })
   if (hasEnded(state) || state.Restarting) {
-    if (state.ExitCode === 0 && !(isServer && isAgain)) return { kind: 'up' }
+    if (state.ExitCode === 0 && !mustStay && !(isServer && isAgain)) return { kind: 'up' }
     return state.Restarting ? late(howItEnded(state)) : { kind: 'down', how: howItEnded(state) }
   }
   const staysMs = restarts > 0 ? POLICY_STAYS_MS : isAgain ? MENDED_STAYS_MS : 0

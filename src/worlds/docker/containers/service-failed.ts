@@ -8,4 +8,9 @@ export class ServiceFailed extends Error {
     super(`${service}: ${why}`, { cause })
     this.service = service
   }
+
+  /** Without the log. */
+  get firstLine(): string {
+    return this.message.split('\n', 1).join('')
+  }
 }

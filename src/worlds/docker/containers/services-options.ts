@@ -63,7 +63,12 @@ export const networkOptions = (run: Run, network: Network): Dockerode.NetworkCre
   ...(network.subnets.length > 0 && {
     IPAM: {
       Driver: 'default',
-      Config: network.subnets.map(({ subnet, gateway }) => ({ Subnet: subnet, ...(gateway && { Gateway: gateway }) })),
+      Config: network.subnets.map(({ subnet, gateway, range, reserved }) => ({
+        Subnet: subnet,
+        ...(gateway && { Gateway: gateway }),
+        ...(range && { IPRange: range }),
+        AuxiliaryAddresses: { ...reserved },
+      })),
     },
   }),
 })
@@ -115,7 +120,7 @@ export function containerOptions(
       PortBindings: bindingsOf(run, ports),
     },
     ...(first && {
-      NetworkingConfig: { EndpointsConfig: { [networkName(run, first.network)]: endpoint(first, copy) } },
+      NetworkingConfig: { EndpointsConfig: { [networkName(run, first.network)]: endpoint(run, first, copy) } },
     }),
   }
 }
@@ -136,14 +141,24 @@ function bindingsOf({ portHost }: Run, ports: HostPorts): Readonly<Record<string
   return Object.fromEntries(names.map((name) => [name, on(name)]))
 }
 
-/** Of a container in a network. It is found there by the name of its own too. */
-export function endpoint({ aliases, ipv4, ipv6 }: Membership, copy: Copy): Dockerode.EndpointSettings {
+/** Of a container in a network. It is found there by the name of its own too, and by those that it would have under Compose. */
+export function endpoint(
+  { project }: Run,
+  { aliases, domain, ipv4, ipv6 }: Membership,
+  copy: Copy,
+): Dockerode.EndpointSettings {
+  const { name, hostname } = copy.service
+  const numbered = `${name}-${copy.number}`
+  const names = [...aliases, copy.name, numbered, `${project.name}-${numbered}`, ...(hostname ? [hostname] : [])]
   const addresses = { ...(ipv4 && { IPv4Address: ipv4 }), ...(ipv6 && { IPv6Address: ipv6 }) }
   return {
-    Aliases: [...new Set([...aliases, copy.name, `${copy.service.name}-${copy.number}`])],
+    Aliases: [...new Set([...names, ...names.map((each) => `${each}.${domain}`)])],
     ...(Object.keys(addresses).length > 0 && { IPAMConfig: addresses }),
   }
 }
+
+/** An option that only clients know. */
+const ALL_PATHS = 'systempaths:unconfined'
 
 function hostOptions(run: Run, service: Service): Dockerode.HostConfig {
   const { restart, namespaces, mounts, files } = service
@@ -152,7 +167,7 @@ function hostOptions(run: Run, service: Service): Dockerode.HostConfig {
       ...mounts.flatMap(bindOf),
       ...files.flatMap((file) => ('source' in file ? `${file.source}:${file.target}:ro` : [])),
     ],
-    Mounts: mounts.flatMap((mount) => volumeMount(run, mount)),
+    Mounts: mounts.flatMap((mount) => [...volumeMount(run, mount), ...bindMount(mount)]),
     Tmpfs: Object.fromEntries(mounts.flatMap(tmpfsOf)),
     RestartPolicy: { Name: restart.policy, ...(restart.most !== undefined && { MaximumRetryCount: restart.most }) },
     Privileged: service.privileged,
@@ -161,7 +176,8 @@ function hostOptions(run: Run, service: Service): Dockerode.HostConfig {
     CapAdd: [...service.capAdd],
     CapDrop: [...service.capDrop],
     GroupAdd: [...service.groupAdd],
-    SecurityOpt: [...service.securityOpt],
+    SecurityOpt: service.securityOpt.filter((option) => option !== ALL_PATHS),
+    ...(service.securityOpt.includes(ALL_PATHS) && { MaskedPaths: [], ReadonlyPaths: [] }),
     Devices: service.devices.map(deviceOf),
     Dns: [...service.dns],
     DnsSearch: [...service.dnsSearch],
@@ -180,11 +196,19 @@ function hostOptions(run: Run, service: Service): Dockerode.HostConfig {
   }
 }
 
-/** Folders of the host are not given as mounts: the engine would refuse those that are not there yet. */
+/** Given so, a path of the host that is not there yet becomes a folder. */
 const bindOf = (mount: Mount): readonly string[] =>
-  mount.kind === 'bind'
+  mount.kind === 'bind' && !mount.mustBeThere
     ? [[mount.source, mount.target, [mount.readOnly ? 'ro' : 'rw', ...mount.options].join(',')].join(':')]
     : []
+
+/** Given so, it is refused. */
+function bindMount(mount: Mount): Dockerode.MountConfig {
+  if (mount.kind !== 'bind' || !mount.mustBeThere) return []
+  const [propagation] = mount.options as readonly Dockerode.MountPropagation[]
+  const options = propagation && { BindOptions: { Propagation: propagation } }
+  return [{ Type: 'bind', Source: mount.source, Target: mount.target, ReadOnly: mount.readOnly, ...options }]
+}
 
 /** A volume without a name goes with its container. */
 const volumeMount = (run: Run, mount: Mount): Dockerode.MountConfig =>

@@ -3,6 +3,7 @@
 import { randomBytes } from 'node:crypto'
 import type Dockerode from 'dockerode'
 import type { Project } from '../../../containers/compose/project.ts'
+import { isAwaitedJob, isOptional } from '../../../containers/compose/roles.ts'
 import type { CommandRunner, RunningServices } from '../../../containers/contract.ts'
 import { jobLabel } from '../cleanup/jobs.ts'
 import { RUN_LABEL, runLabels } from '../cleanup/run-labels.ts'
@@ -15,14 +16,17 @@ import { hearingServices } from './sdk-file.ts'
 import { ServiceFailed } from './service-failed.ts'
 import { withSignal } from '../images/registry.ts'
 import { ensureServiceImages } from './services-images.ts'
-import { copiesOf, networkOptions, type Run, volumeOptions } from './services-options.ts'
-import { startInOrder } from './start-order.ts'
+import { createNetworks } from './services-networks.ts'
+import { copiesOf, type Run, volumeOptions } from './services-options.ts'
+import { excused, startInOrder } from './start-order.ts'
 
 export interface ServicesOptions {
   /** Runs the commands in a folder of a container. */
   readonly commandsIn: (container: Dockerode.Container, folder: string) => CommandRunner
-  /** A line for each thing that takes long, or is not as the file has it. */
+  /** A line for each thing that takes long. */
   readonly onProgress?: (line: string) => void
+  /** A line for each thing that is not as the file has it: once, however many starts there are. */
+  readonly onNote?: (line: string) => void
   readonly signal?: AbortSignal
 }
 
@@ -40,6 +44,8 @@ export interface Services extends RunningServices {
   readonly ports: readonly PublishedPort[]
   /** Commands that run elsewhere, and also tell what the services assert. */
   hearing(commands: CommandRunner): CommandRunner
+  /** Which do not run or were left out, in words; but for jobs that others have waited for. */
+  gone(): Promise<readonly string[]>
 }
 
 /** What trials have in common: images, and networks, which go when it is disposed of. */
@@ -74,6 +80,7 @@ export async function prepareServices(
   options: ServicesOptions,
 ): Promise<PreparedServices> {
   const { onProgress: say = () => {} } = options
+  const tell = onceEach(options.onNote)
   const { docker } = engine
   await sweepLeftovers(engine)
   const runId = `seatrial-${project.name}-${randomBytes(4).toString('hex')}`
@@ -81,12 +88,12 @@ export async function prepareServices(
   const portHost = await portHostOf(engine).catch(() => LOOPBACK)
   const run: Run = { runId, networksOf: runId, labels, project, portHost }
   const remove = (id: string): Promise<void> =>
-    sweepRun(engine, id, (why) => say(`something is left in Docker: ${why}`))
+    sweepRun(engine, id, (why) => tell(`something is left in Docker: ${why}`))
   let starts = 0
   try {
     const [images] = await allOf([
       withSignal(engine, options.signal, (it) => ensureServiceImages(it, project.services, project.name, say)),
-      ...project.networks.map((network) => docker.createNetwork(networkOptions(run, network))),
+      createNetworks(docker, run, tell),
     ])
     return {
       start: async (signal) => {
@@ -94,7 +101,7 @@ export async function prepareServices(
         const id = `${runId}-${starts}`
         const started: Run = { ...run, runId: id, labels: { ...labels, [RUN_LABEL]: id } }
         try {
-          const services = await startAll(docker, started, images, options, signal)
+          const services = await startAll(docker, started, images, { ...options, tell }, signal)
           return { ...services, [Symbol.asyncDispose]: () => remove(id) }
         } catch (error) {
           await remove(id)
@@ -109,11 +116,21 @@ export async function prepareServices(
   }
 }
 
+type Tell = (line: string, about?: string) => void
+
+function onceEach(note: ServicesOptions['onNote']): Tell {
+  const told = new Set<string>()
+  return (line, about = line) => {
+    if (!told.has(about)) note?.(line)
+    told.add(about)
+  }
+}
+
 async function startAll(
   docker: Dockerode,
   run: Run,
   images: ReadonlyMap<string, string>,
-  { commandsIn, onProgress: say = () => {}, signal: outer }: ServicesOptions,
+  { commandsIn, tell, signal: outer }: ServicesOptions & { readonly tell: Tell },
   inner?: AbortSignal,
 ): Promise<Omit<Services, typeof Symbol.asyncDispose>> {
   const { services, volumes } = run.project
@@ -123,15 +140,28 @@ async function startAll(
   const failed = new AbortController()
   const signal = AbortSignal.any([failed.signal, ...[outer, inner].filter((each) => each !== undefined)])
   await allOf(volumes.map((volume) => docker.createVolume(volumeOptions(run, volume))))
-  await startInOrder(services, all, signal, (error) => failed.abort(error))
+  await startInOrder(services, all, signal, { abort: (error) => failed.abort(error), tell })
   // some may have ended while others were still starting
-  const states = await Promise.all(all.map((each) => each.look()))
+  const states = await Promise.all(
+    all.map((each) =>
+      each
+        .awaitReady(signal)
+        .then(() => each.look())
+        .catch(excused(isOptional(each.copy.service, services))),
+    ),
+  )
   const running = all.filter((_, at) => states[at] === 'runs')
-  for (const each of all) {
-    if (!running.includes(each)) say(`${each.copy.name} has done its work and ended`)
-    for (const moved of each.movedPorts) say(moved)
-  }
+  const leftOut = all.filter((_, at) => states[at] instanceof ServiceFailed)
   if (running.length === 0) throw new ServiceFailed(all.map(({ copy }) => copy.name).join(', '), 'all have ended')
+  for (const [at, { copy, movedPorts }] of all.entries()) {
+    const state = states[at]
+    if (state === 'done') tell(`${copy.name} has done its work and ended`)
+    if (state instanceof ServiceFailed)
+      tell(`not on trial, since no service requires it: ${state.firstLine}`, copy.name)
+    for (const { line, about } of movedPorts) tell(line, about)
+  }
+  // one that is not healthy may answer all the same
+  const reachable = await those(all, async (each) => running.includes(each) || (leftOut.includes(each) && each.runs()))
   const containers = all.map(({ container }) => container)
   const find = (name: string): ServiceContainer => {
     const found = all.find(({ copy }) => copy.name === name) ?? all.find(({ copy }) => copy.service.name === name)
@@ -141,7 +171,7 @@ async function startAll(
   const withCommands = new Set<ServiceContainer>()
   return {
     targets: running.map(({ copy, container }) => ({ service: copy.name, id: container.id })),
-    ports: running.flatMap(({ copy, ports }) =>
+    ports: reachable.flatMap(({ copy, ports }) =>
       ports.map(({ container: port, protocol, host: hostPort }) => ({
         ...{ service: copy.name, port, protocol },
         ...{ host: run.portHost.host, hostPort },
@@ -151,6 +181,14 @@ async function startAll(
       const down = (await Promise.all(running.map((each) => each.down(until)))).flatMap((one) => one ?? [])
       if (down.length === 0) for (const each of withCommands) await each.mustRun()
       return down
+    },
+    gone: async () => {
+      const others = all.filter((each) => !leftOut.includes(each) && !isAwaitedJob(each.copy.service, services))
+      const ended = await those(others, async (each) => !(await each.runs()))
+      return [
+        ...leftOut.map(({ copy }) => `${copy.name} did not come up`),
+        ...ended.map(({ copy }) => `${copy.name} has ended`),
+      ]
     },
     logOf: (name, lines) => find(name).log(lines),
     commandsIn: (name, folder) => {
@@ -163,4 +201,9 @@ async function startAll(
     },
     hearing: (commands) => hearingServices(commands, containers),
   }
+}
+
+async function those<T>(all: readonly T[], isSo: (each: T) => Promise<boolean>): Promise<readonly T[]> {
+  const answers = await Promise.all(all.map(isSo))
+  return all.filter((_, at) => answers[at])
 }

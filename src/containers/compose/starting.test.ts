@@ -1,0 +1,41 @@
+import { expect, test } from '@jest/globals'
+import { read, service } from './compose-fixture.ts'
+
+const project = (text: string) => read({ '/shop/compose.yaml': text })
+
+test.each(['[]', '{}'])('with networks: %s a service is in the default one', (none) => {
+  expect(service(`networks: ${none}`)?.network).toMatchObject({ networks: [{ network: 'default', aliases: ['web'] }] })
+})
+
+test('volumes and networks of the same name are one', () => {
+  const { services, volumes, networks, notes } = project(`services:
+  web: { image: i, volumes: ["a:/d", "c:/c"], networks: { a: { aliases: [x] }, b: { aliases: [y] } } }
+  job: { image: i, volumes: ["b:/d", "d:/c"], networks: [b, usual] }
+volumes: { a: { name: both }, b: { name: both }, d: { name: shop_c, external: true }, c: }
+networks: { a: { name: n }, b: { name: n }, usual: { name: shop_default } }`)
+  expect(services).toMatchObject([
+    {
+      mounts: [{ source: 'a' }, { source: 'c' }],
+      network: { networks: [{ network: 'a', aliases: ['web', 'x', 'y'] }] },
+    },
+    { mounts: [{ source: 'a' }, { source: 'c' }], network: { networks: [{ network: 'a' }, { network: 'usual' }] } },
+  ])
+  expect([volumes, networks].map((all) => all.map(({ name }) => name).join())).toEqual(['a,c', 'a,usual'])
+  expect(notes).toEqual([])
+})
+
+test('a profile of seccomp is read from its file', () => {
+  const options = (list: string, text = '{ "comment": "a=b" }') =>
+    service(`security_opt: ${list}`, { '/shop/p.json': text })?.securityOpt
+  expect(options('["seccomp=./p.json"]')).toEqual(['seccomp={"comment":"a=b"}'])
+  expect(options('["seccomp:p.json"]')).toEqual(['seccomp={"comment":"a=b"}'])
+  expect(options('["seccomp=unconfined", "no-new-privileges"]')).toEqual(['seccomp:unconfined', 'no-new-privileges'])
+  expect(() => options('["seccomp=q.json"]')).toThrow('line 4: services.web.security_opt[0] names /shop/q.json, which')
+  expect(() => options('["seccomp=p.json"]', '{')).toThrow('names a profile that is no JSON')
+})
+
+test('a folder that is to be labelled, and not to be made, has to be there', () => {
+  const lines = 'volumes: [{ type: bind, source: x, target: /x, bind: { create_host_path: false, selinux: z } }]'
+  expect(() => service(lines)).toThrow('source is "x", expected a path that is there')
+  expect(service(lines, { '/shop/x': '' })?.mounts).toMatchObject([{ options: ['z'] }])
+})
