@@ -3,16 +3,17 @@
 
 import { chmodSync, existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { namesOfCopies, type Project } from '../../containers/compose/project.ts'
+import type { Project } from '../../containers/compose/project.ts'
 import { readProject } from '../../containers/compose/read.ts'
-import { addressesOf } from '../../containers/workload/addresses.ts'
+import { isAwaitedJob } from '../../containers/compose/roles.ts'
+import { portsOf, unusualVariables, variableOf } from '../../containers/workload/addresses.ts'
 import { hostFiles } from '../containers/host-files.ts'
 import { ownVariables, toldPlainly } from '../containers/services.ts'
 import { EXIT, type ExitCode, UsageError } from '../exit.ts'
 import { makeFolder } from '../make-folder.ts'
 import { reasonOf } from '../replace-file.ts'
 import { typed } from '../results.ts'
-import { print } from '../terminal.ts'
+import { print, warn } from '../terminal.ts'
 
 const HELPER = 'helper_ports.mjs'
 
@@ -28,7 +29,7 @@ export async function initWorkload(
   const project = await toldPlainly(undefined, () =>
     readProject({ paths: [inFull(first), ...others.map(inFull)], files: hostFiles, variables: ownVariables() }),
   )
-  const ports = portsOf(project)
+  const ports = variablesOf(project)
   if (ports.length === 0) {
     throw new UsageError(
       `${compose.join(', ')}: no service has published TCP ports, by which commands of this host could ask it; expected some, such as ports: [80]`,
@@ -43,6 +44,7 @@ export async function initWorkload(
   } catch (cause) {
     throw new UsageError(`${folder}: cannot be written (${reasonOf(cause)})`, { cause })
   }
+  for (const line of unusualVariables(portsOf(project.services))) warn(line)
   const given = `${compose.map((path) => `--compose ${typed(path)}`).join(' ')} --workload ${typed(folder)}`
   print(`${folder} is written: two commands that ask ${ports.join(', ')}. Change them as you like. Next:`)
   print(`  npx seatrial run ${given}    do your services work at all?`)
@@ -51,19 +53,10 @@ export async function initWorkload(
 }
 
 /** The names under which commands find the ports. A service that others wait to see ended has none by then. */
-function portsOf({ services }: Project): readonly string[] {
-  const awaited = services.flatMap(({ dependsOn }) => dependsOn)
-  const staying = services.filter(
-    ({ name }) => !awaited.some(({ service, until }) => service === name && until === 'completed'),
-  )
-  const reachable = staying.flatMap((each) =>
-    namesOfCopies(each).flatMap((service) =>
-      each.ports
-        .filter(({ protocol }) => protocol === 'tcp')
-        .map(({ container }) => ({ service, port: container, host: '', hostPort: 0 })),
-    ),
-  )
-  return Object.keys(addressesOf(reachable))
+function variablesOf({ services }: Project): readonly string[] {
+  const all = portsOf(services)
+  const asked = portsOf(services.filter((each) => !isAwaitedJob(each, services)))
+  return [...new Set(asked.filter(({ protocol }) => protocol === 'tcp').map((port) => variableOf(port, all)))]
 }
 
 const commandsFor = (ports: readonly string[]): Readonly<Record<string, string>> => ({
@@ -100,6 +93,8 @@ export const ports = ${JSON.stringify(ports).replaceAll('"', "'").replaceAll(','
 /** Docker takes a connection also where nobody listens, and closes it at once. So one that stays open, or says something, counts. */
 export const isServed = (port) =>
   new Promise((resolve) => {
+    // a service that does not run has no address
+    if (!process.env[port]) return resolve(false)
     const [, host, number] = /^(.*):(\\d+)$/.exec(process.env[port])
     const socket = connect({ host, port: Number(number) })
     const over = (served) => {

@@ -176,9 +176,9 @@ test('for a compose file it writes commands that ask its ports, and know who doe
   }
   const helper = pathToFileURL(join(at('workload'), 'helper_ports.mjs')).href
   const asks = `import(${JSON.stringify(helper)}).then(async ({ isServed, ports }) =>
-    console.log(ports.join(), await Promise.all(ports.map(isServed))))`
+    console.log(ports.join(), await Promise.all([...ports, 'SEATRIAL_GONE_80'].map(isServed))))`
   expect(await run(process.execPath, ['-e', asks], closing)).toBe(
-    'SEATRIAL_WEB_80,SEATRIAL_DB_1_5432 [ true, false ]\n',
+    'SEATRIAL_WEB_80,SEATRIAL_DB_1_5432 [ true, false, false ]\n',
   )
 })
 

@@ -8,8 +8,9 @@ import { FaultScheduleInvalid } from '../../containers/trial/codec.ts'
 import { ScheduleMisfit } from '../../containers/trial/conductor.ts'
 import type { StartSubject } from '../../containers/trial/ports.ts'
 import type { TriedServices } from '../../containers/trial/result.ts'
-import { addressesOf } from '../../containers/workload/addresses.ts'
+import { addressesOf, portsOf, unusualVariables } from '../../containers/workload/addresses.ts'
 import { ofOneTemplate, readTemplate, WorkloadInvalid } from '../../containers/workload/template.ts'
+import { printableLine } from '../../reporting/printable.ts'
 import { UsageError } from '../exit.ts'
 import { warn } from '../terminal.ts'
 import type { ContainerFlags } from './flags.ts'
@@ -47,6 +48,7 @@ export async function projectOf({ compose, workload }: TriedServices): Promise<P
     const { HostCommands } = await import('../../worlds/docker/containers/commands-on-host.ts')
     await using commands = await HostCommands.open(folder, {})
     readTemplate(ofOneTemplate(await commands.list(), 0))
+    for (const line of unusualVariables(portsOf(project.services))) warn(line)
     return project
   }
   const names = [...new Set(project.services.flatMap((each) => [each.name, ...namesOfCopies(each)]))]
@@ -83,9 +85,11 @@ export async function openServices(
   const prepared = await prepareServices(engine, project, {
     commandsIn: (container, inside) => new ContainerCommands(container, inside, killer),
     onProgress: say,
+    onNote: (line) => warn(printableLine(line)),
     signal,
   })
   const { service, folder } = placeOf(workload)
+  const ports = portsOf(project.services)
   return {
     start: async (until) => {
       await using made = new AsyncDisposableStack()
@@ -93,7 +97,7 @@ export async function openServices(
       const runner: CommandRunner =
         service === undefined
           ? services.hearing(
-              made.use(await HostCommands.open(folder, { ...process.env, ...addressesOf(services.ports) })),
+              made.use(await HostCommands.open(folder, { ...process.env, ...addressesOf(services.ports, ports) })),
             )
           : services.commandsIn(service, folder)
       const hands = made.use(await containerHands(engine, services.targets, { labels }))
@@ -103,6 +107,7 @@ export async function openServices(
         hands,
         runner,
         down: (signal) => services.down(signal),
+        gone: () => services.gone(),
         logOf: (name) => services.logOf(name, LOG_LINES),
         [Symbol.asyncDispose]: () => kept.disposeAsync(),
       }

@@ -45,3 +45,9 @@ test('commands on this host find each port of a service by its name', () => {
     SEATRIAL_WEB_1_80: '[::1]:3',
   })
 })
+
+test('services whose names give the same variable have one each, whichever of them run', () => {
+  const all = ['a-b', 'a_b', 'A.b'].map((service, hostPort) => ({ service, port: 80, host: 'h', hostPort }))
+  expect(addressesOf(all)).toEqual({ SEATRIAL_A_B_80: 'h:0', SEATRIAL_A_B_80__2: 'h:1', SEATRIAL_A_B_80__3: 'h:2' })
+  expect(addressesOf(all.slice(2), all)).toEqual({ SEATRIAL_A_B_80__3: 'h:2' })
+})
