@@ -4,7 +4,7 @@ import { type Context, pathOf } from './context.ts'
 import { Field } from './field.ts'
 import { inLongForm } from './forms.ts'
 import type { Build } from './project.ts'
-import { valuesOf } from './variables.ts'
+import { labelsOf, valuesOf } from './variables.ts'
 
 /** What the trial is the same without: it is about speed, or about where the image goes. */
 const HARMLESS =
@@ -26,7 +26,7 @@ export function buildOf(field: Field | undefined, context: Context): Build | und
     args: valuesOf(field.get('args'), context),
     target: field.get('target')?.text(),
     network: field.get('network')?.text(),
-    labels: valuesOf(field.get('labels'), context),
+    labels: labelsOf(field.get('labels')),
     extraHosts: hostsOf(field.get('extra_hosts')),
     noCache: field.get('no_cache')?.flag() ?? false,
   }

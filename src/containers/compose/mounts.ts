@@ -32,9 +32,14 @@ function parts(text: string): { source: string | undefined; target: string; opti
 
 const isPath = (source: string): boolean => /^(?:[./~\\]|[A-Za-z]:[\\/])/.test(source)
 
+const OPTIONS = /^(?:r[ow]|readonly|nocopy|z|Z|r?shared|r?slave|r?private|cached|delegated|consistent)$/
+
 function short(field: Field, context: Context): Mount {
   const { source, target, options } = parts(field.text('a volume like "data:/var/lib/data"'))
   if (!/^(?:\/|[A-Za-z]:[\\/])/.test(target)) return field.fail('a volume with a whole path in the container')
+  for (const option of options.filter((each) => !OPTIONS.test(each))) {
+    context.note(field.place, `${field.name}: its option ${option} is left out: expected one such as ro`)
+  }
   const readOnly = options.includes('ro') || options.includes('readonly')
   if (source && isPath(source)) {
     const kept = options.filter((option) => /^(?:z|Z|r?shared|r?slave|r?private)$/.test(option))

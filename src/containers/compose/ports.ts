@@ -7,7 +7,11 @@ const EXPECTED = 'a port like "8080:80"'
 /** An address before them only says where on the host, and a trial publishes on this host alone. */
 const SHORT = /^(?:(?:\[[^\]]+\]|[^:]*):(?=[^:]*:))?(?:([\d-]*):)?([\d-]+)(?:\/(\w+))?$/
 
-export const portsOf = (field: Field | undefined): readonly Port[] => (field?.items() ?? []).flatMap(portOf)
+/** Each once. One port has many spellings, and may be in a range too: only what is read of them tells that two are one. */
+export function portsOf(field: Field | undefined): readonly Port[] {
+  const ports = (field?.items() ?? []).flatMap(portOf)
+  return [...new Map(ports.map((port) => [`${port.host}:${port.container}/${port.protocol}`, port])).values()]
+}
 
 function portOf(field: Field): readonly Port[] {
   if (field.kind === 'mapping') {

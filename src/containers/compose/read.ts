@@ -74,18 +74,12 @@ function servicesOf(root: Field, profiles: readonly string[], context: Context):
   noteUnknownAtTop(root, context)
   const running = inProfiles(all, profiles, context)
   const links = running.flatMap(([, field]) => linksOf(field))
-  const enabled = running.map(([name, field]) => withEachPortOnce(serviceOf(name, field, root, context)))
+  const enabled = running.map(([name, field]) => serviceOf(name, field, root, context))
   if (!enabled.some(({ copies }) => copies > 0)) {
     return all.refuse('has none that runs: look at their profiles and replicas')
   }
   return ordered(withAliases(enabled, links, context), all)
 }
-
-/** One port has many spellings, and may be in a range too: only what is read of them tells that two are one. */
-const withEachPortOnce = (service: Service): Service => ({
-  ...service,
-  ports: [...new Map(service.ports.map((port) => [`${port.host}:${port.container}/${port.protocol}`, port])).values()],
-})
 
 /** As Compose makes a name of any text. */
 const plain = (text: string): string =>

@@ -13,7 +13,7 @@ import { attachmentOf } from './networks.ts'
 import { portsOf } from './ports.ts'
 import type { Dependency, Restart, Service, Ulimit } from './project.ts'
 import { securityOf } from './security.ts'
-import { environmentOf, valuesOf } from './variables.ts'
+import { environmentOf, labelsOf, valuesOf } from './variables.ts'
 
 /** @param root the whole file */
 export function serviceOf(name: string, field: Field, root: Field, context: Context): Service {
@@ -36,7 +36,7 @@ export function serviceOf(name: string, field: Field, root: Field, context: Cont
     command: commandOf(field.get('command')),
     entrypoint: commandOf(field.get('entrypoint')),
     environment: environmentOf(field, context),
-    labels: valuesOf(field.get('labels'), context),
+    labels: labelsOf(field.get('labels')),
     health: healthOf(field.get('healthcheck')),
     dependsOn: dependenciesOf(field),
     ports: portsOf(field.get('ports')),

@@ -7,6 +7,17 @@ test.each(['[]', '{}'])('with networks: %s a service is in the default one', (no
   expect(service(`networks: ${none}`)?.network).toMatchObject({ networks: [{ network: 'default', aliases: ['web'] }] })
 })
 
+test('an option of a volume that nobody knows is named, since the volume is writable then', () => {
+  const { notes } = project(
+    'services: { web: { image: i, volumes: ["/a:/a:ro,z,cached", "db:/d:RO,nocopy"] } }\nvolumes: { db: }',
+  )
+  expect(notes).toEqual([expect.stringMatching(/volumes\[1\]: its option RO is left out: expected one such as ro$/)])
+})
+
+test('a label without a value is empty, whatever the variable of that name has', () => {
+  expect(service('labels: [A, B=b]', { '/shop/.env': 'A=secret' })?.labels).toEqual({ A: '', B: 'b' })
+})
+
 test('volumes and networks of the same name are one', () => {
   const { services, volumes, networks, notes } = project(`services:
   web: { image: i, volumes: ["a:/d", "c:/c"], networks: { a: { aliases: [x] }, b: { aliases: [y] } } }

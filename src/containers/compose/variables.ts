@@ -20,6 +20,10 @@ export function environmentOf(service: Field, context: Context): Values {
 /** One without a value has that of whoever starts the trial, or is not there. */
 export const valuesOf = (field: Field | undefined, context: Context): Values => withValues(namedIn(field, context))
 
+/** One without a value is empty. */
+export const labelsOf = (field: Field | undefined): Values =>
+  Object.fromEntries([...(field?.pairs() ?? [])].map(([name, value]) => [name, value ?? '']))
+
 function namedIn(field: Field | undefined, context: Context): Variables {
   if (field === undefined) return {}
   for (const [, { name, place, written }] of field.kind === 'mapping' ? field.entries() : []) {
