@@ -92,7 +92,7 @@ export class LockServer implements Disposable {
   /** How long it takes to answer anything at all; undefined: longer than that. */
   async time(withinMs: number): Promise<number | undefined> {
     const from = performance.now()
-    return (await this.#ask(withinMs)) === undefined ? undefined : performance.now() - from
+    return typeof (await this.#ask(withinMs)) === 'string' ? undefined : performance.now() - from
   }
 
   [Symbol.dispose](): void {
@@ -116,8 +116,8 @@ export class LockServer implements Disposable {
     }
   }
 
-  /** The status of its answer to a request that asks for nothing. */
-  #ask(withinMs: number): Promise<number | undefined> {
+  /** The status of its answer to a request that asks for nothing; a text: why there was none. */
+  #ask(withinMs: number): Promise<number | string> {
     const { pod } = this.#options
     return statusOf(pod.url(FLEETLOCK_PROXY_PORT) + (pod.theirs?.program.ready ?? '/'), withinMs)
   }

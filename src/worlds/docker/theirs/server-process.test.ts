@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, describe, expect, test } from '@jest/globals'
+import { afterEach, beforeEach, describe, expect, jest, test } from '@jest/globals'
 import type { Container, ContainerRun, Exit } from '../machines/container.ts'
 import { ServerProcess } from './server-process.ts'
 
@@ -29,18 +29,20 @@ describe("somebody else's server", () => {
   let program: Program
   let crashes: string[]
   let kept: ServerProcess
+  let answer: number | string
   const keep = (mayEnd: boolean): ServerProcess =>
     new ServerProcess({
       ...{ container: program, what: 'the server', fault: (what) => void crashes.push(what) },
       theirs: {
-        ...{ program: { called: 'mine' }, mayEnd },
-        ask: async () => (program.endsAtOnce || !kept.runs ? undefined : 200),
+        ...{ program: { called: 'mine', port: 8080, ready: '/healthz' }, mayEnd },
+        ask: async () => (program.endsAtOnce || !kept.runs ? 'it was closed' : answer),
         crashed: (_, how) => void crashes.push(how),
       },
     })
   beforeEach(() => {
     program = new Program()
     crashes = []
+    answer = 200
   })
   afterEach(() => kept[Symbol.dispose]())
 
@@ -48,6 +50,17 @@ describe("somebody else's server", () => {
     program.endsAtOnce = true
     kept = keep(false)
     await expect(kept.start()).rejects.toThrow('mine ended before it was ready\nno store')
+  })
+
+  test.each([
+    ['it was closed', 'mine was not ready within 60 s: GET /healthz at its port 8080 had no answer (it was closed)'],
+    [404, 'mine was not ready within 60 s: GET /healthz at its port 8080 was answered with 404'],
+  ])('that is never ready is told where it was asked, and what came of it last: %s', async (last, says) => {
+    answer = last
+    let now = 0
+    using _clock = jest.spyOn(performance, 'now').mockImplementation(() => (now += 40_000))
+    kept = keep(false)
+    await expect(kept.start()).rejects.toThrow(`${says}\nno store`)
   })
 
   test('that waits for something else is started until it is ready, and only then may it crash', async () => {

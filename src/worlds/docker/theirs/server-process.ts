@@ -2,7 +2,9 @@
 // else's is kept as an init system would do it, and started again where it ended by itself.
 
 import { setTimeout as pause } from 'node:timers/promises'
+import { fieldOf } from '../../../runtime/shapes.ts'
 import { PlatformUnfit } from '../../platform-unfit.ts'
+import { codeOf, oneLine } from '../engine/errors.ts'
 import { type Container, type Exit, type Listeners, unexpectedExit } from '../machines/container.ts'
 import { Queue } from '../machines/queue.ts'
 import { Service } from '../machines/service.ts'
@@ -21,9 +23,9 @@ export interface ServerProcessOptions {
 }
 
 interface TheirProcess {
-  readonly program: Pick<TheirProgram, 'called' | 'ready'>
-  /** The status of its answer; undefined: there was none in time. */
-  readonly ask: (withinMs: number) => Promise<number | undefined>
+  readonly program: Pick<TheirProgram, 'called' | 'port' | 'ready'>
+  /** The status of its answer; a text: why there was none. */
+  readonly ask: (withinMs: number) => Promise<number | string>
   /** Until it is ready it may end: it waits for something else. Absent: then it cannot be used. */
   readonly mayEnd?: boolean
   /** Called when it ended by itself after it had been ready. It is started again. */
@@ -44,7 +46,7 @@ export class ServerProcess implements Disposable {
   #waiting: Promise<void> | undefined
   /** A fault keeps it from starting. */
   #isDown = false
-  #closed = false
+  readonly #closing = new AbortController()
 
   constructor(options: ServerProcessOptions) {
     this.#options = options
@@ -61,6 +63,11 @@ export class ServerProcess implements Disposable {
   /** It was started and has not ended; it may hang. */
   get runs(): boolean {
     return this.#service.runs
+  }
+
+  /** Aborts when the trial is done with it. */
+  get closed(): AbortSignal {
+    return this.#closing.signal
   }
 
   /** Resolves once somebody else's is ready; the platform's own is found by asking again. @throws PlatformUnfit */
@@ -91,7 +98,7 @@ export class ServerProcess implements Disposable {
   }
 
   [Symbol.dispose](): void {
-    this.#closed = true
+    this.#closing.abort()
   }
 
   #start(): Promise<void> {
@@ -107,7 +114,7 @@ export class ServerProcess implements Disposable {
   }
 
   async #ended(status: Exit): Promise<void> {
-    if (this.#closed) return
+    if (this.closed.aborted) return
     const { container, what, theirs, fault } = this.#options
     if (!theirs) return fault(...unexpectedExit(what, status, await container.tail(LOG_LINES)))
     if (!this.#isReady && theirs.mayEnd !== true) return // `#untilReady` tells it
@@ -115,7 +122,7 @@ export class ServerProcess implements Disposable {
     setTimeout(() => {
       this.#queue
         .run(async () => {
-          if (!this.#isDown && !this.#closed) await this.#startAgain()
+          if (!this.#isDown && !this.closed.aborted) await this.#startAgain()
         })
         .catch((error: unknown) => fault(`${what} could not be started again`, String(error)))
     }, RESTART_MS).unref()
@@ -125,16 +132,19 @@ export class ServerProcess implements Disposable {
     return (this.#waiting ??= this.#wait(theirs).finally(() => (this.#waiting = undefined)))
   }
 
-  async #wait({ program: { called, ready }, ask, mayEnd = false }: TheirProcess): Promise<void> {
+  async #wait({ program: { called, port, ready }, ask, mayEnd = false }: TheirProcess): Promise<void> {
     const giveUpAt = performance.now() + READY_WITHIN_MS
-    while (!this.#closed) {
+    while (!this.closed.aborted) {
       const status = await ask(READY_WITHIN_MS)
-      if (status !== undefined && (ready === undefined || Math.floor(status / 100) === 2)) break
+      if (typeof status === 'number' && (ready === undefined || Math.floor(status / 100) === 2)) break
       if (!this.#service.runs && !mayEnd)
         throw new PlatformUnfit(await this.#lastWords(`${called} ended before it was ready`))
       if (performance.now() > giveUpAt) {
-        const why = status === undefined ? 'did not answer' : `answered ${status}`
-        throw new PlatformUnfit(await this.#lastWords(`${called} ${why} within ${READY_WITHIN_MS / 1_000} s`))
+        const last = typeof status === 'number' ? `was answered with ${status}` : `had no answer (${status})`
+        const why = `GET ${ready ?? '/'} at its port ${port} ${last}`
+        throw new PlatformUnfit(
+          await this.#lastWords(`${called} was not ready within ${READY_WITHIN_MS / 1_000} s: ${why}`),
+        )
       }
       await pause(ASK_AGAIN_MS)
     }
@@ -146,13 +156,20 @@ export class ServerProcess implements Disposable {
   }
 }
 
-/** The status of a server's answer to a GET; undefined: there was none in time. */
-export async function statusOf(url: string, withinMs: number): Promise<number | undefined> {
+/** The status of a server's answer to a GET; a text: why there was none. */
+export async function statusOf(url: string, withinMs: number): Promise<number | string> {
   try {
     const answer = await fetch(url, { headers: { connection: 'close' }, signal: AbortSignal.timeout(withinMs) })
     await answer.text()
     return answer.status
-  } catch {
-    return undefined
+  } catch (error) {
+    if (fieldOf(error, 'name') === 'TimeoutError') return 'the request was taken, and nothing came back'
+    const cause = fieldOf(error, 'cause') ?? error
+    return HUNG_UP.has(codeOf(cause))
+      ? 'nothing listens there for plain HTTP on 127.0.0.1, or it hangs up'
+      : oneLine(cause)
   }
 }
+
+/** It is asked through its witness, which hangs up where it cannot pass a request on. */
+const HUNG_UP: ReadonlySet<string | undefined> = new Set(['UND_ERR_SOCKET', 'ECONNRESET'])

@@ -1,10 +1,11 @@
+import { setTimeout as pause } from 'node:timers/promises'
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals'
 import { liveRunner } from '../../../runtime/live.ts'
 import type { Json } from '../../../runtime/wire.ts'
 import { release } from '../../../updates/rollout/decision-fixture.ts'
 import { decodeCatalogue } from '../../../updates/rollout/catalogue-codec.ts'
-import { tellServer } from './tell.ts'
 import { TheirCatalogue } from './their-catalogue.ts'
+import { theirUpdatesPort } from './updates-port.ts'
 
 const { version, size, sha256 } = release('2.0.0')
 const two = { channel: 'alpha', version, size, sha256 }
@@ -12,11 +13,13 @@ const two = { channel: 'alpha', version, size, sha256 }
 describe("what somebody else's update server is to offer", () => {
   let heard: unknown[]
   let why: string | undefined
+  let takesMs: number
   let runner: ReturnType<typeof liveRunner>
   let catalogue: TheirCatalogue
   beforeEach(() => {
     heard = []
     why = undefined
+    takesMs = 0
     runner = liveRunner(Date.now())
     catalogue = new TheirCatalogue({
       kernel: runner.kernel,
@@ -25,7 +28,7 @@ describe("what somebody else's update server is to offer", () => {
       told: async (done) => void heard.push(done),
       tell: async (change: Json) => {
         heard.push(change)
-        return why
+        return pause(takesMs, why)
       },
     })
   })
@@ -39,6 +42,19 @@ describe("what somebody else's update server is to offer", () => {
       expect.objectContaining({ track: 'beta', release: null }),
     ])
     expect(heard).toEqual([[2, ['2.0.0']], expect.objectContaining({ do: 'publish', ...two, groups }), true])
+  })
+
+  test('it is told which step that is, also where the request has another name', async () => {
+    await catalogue.ask('policy', { track: 'alpha', policy: { safeMode: true } })
+    expect(heard).toContainEqual(expect.objectContaining({ do: 'policy', step: 'set-policy' }))
+  })
+
+  test('an operator waits for as long as the telling takes, which has a limit of its own', async () => {
+    takesMs = 50
+    const answered = Promise.withResolvers<unknown>()
+    const request = { kind: 'admin', what: 'publish', body: two, withinMs: 1 }
+    theirUpdatesPort('', catalogue)(request, { answer: answered.resolve } as never)
+    expect(await answered.promise).toMatchObject({ kind: 'ok', value: { status: 200 } })
   })
 
   test('it is told nothing that our own server would refuse, or that is so already', async () => {
@@ -59,20 +75,5 @@ describe("what somebody else's update server is to offer", () => {
     why = undefined
     expect(await catalogue.ask('publish', two)).toMatchObject({ status: 200 })
     expect(heard.at(-1)).toBe(true)
-  })
-})
-
-describe('the command that tells a server', () => {
-  const folder = import.meta.dirname
-  const url = 'http://127.0.0.1:1'
-
-  test('gets the change on its standard input, and where the server is', async () => {
-    const tell = `test "$(cat)" = '{"do":"publish"}' && test "$SERVER" = ${url} && test -f tell.ts`
-    expect(await tellServer({ tell, folder, url }, { do: 'publish' })).toBeUndefined()
-  })
-
-  test('says by itself why it failed', async () => {
-    const why = await tellServer({ tell: 'echo no such channel >&2; exit 3', folder, url }, {})
-    expect(why).toBe("'echo no such channel >&2; exit 3' ended with 3: no such channel")
   })
 })

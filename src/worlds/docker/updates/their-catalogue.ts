@@ -30,6 +30,14 @@ export interface TheirCatalogueOptions {
 /** What only the server itself could answer. */
 const NOT_OURS: ReadonlySet<string> = new Set(['instances', 'activity'])
 
+/** What schedules call the steps that ask for these; the others have the name of their request. */
+const STEPS: Readonly<Record<string, string>> = {
+  policy: 'set-policy',
+  floor: 'mark-floor',
+  channel: 'add-channel',
+  group: 'add-channel',
+}
+
 export class TheirCatalogue {
   readonly #options: TheirCatalogueOptions
   readonly #store = new Mvcc()
@@ -60,8 +68,13 @@ export class TheirCatalogue {
       if (now === undefined || now.modRevision === before?.modRevision) return answer
       const { telling, told, tell } = this.#options
       await telling({ revision: now.modRevision, catalogue: now.value })
-      const step = Object.fromEntries(Object.entries(body ?? {})) as Readonly<Record<string, Json>> // a sound request is an object
-      const failed = await tell({ do: what, ...step, groups: groupsOf(decodeCatalogue(now.value)) })
+      const asked = Object.fromEntries(Object.entries(body ?? {})) as Readonly<Record<string, Json>> // a sound request is an object
+      const failed = await tell({
+        do: what,
+        step: STEPS[what] ?? what,
+        ...asked,
+        groups: groupsOf(decodeCatalogue(now.value)),
+      })
       await told(failed === undefined)
       if (failed === undefined) return answer
       this.#store.apply(

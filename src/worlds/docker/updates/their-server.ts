@@ -2,6 +2,7 @@
 
 import type { Port } from '../../../runtime/host.ts'
 import type { Kernel } from '../../../runtime/kernel.ts'
+import { withTimeout } from '../engine/time-limits.ts'
 import { UPDATES_DIRECT_PORT } from '../in-container/config.ts'
 import { MachineContainer } from '../machines/container.ts'
 import type { UpdatesPod } from '../provisioning/pods.ts'
@@ -19,7 +20,7 @@ export function theirUpdateServer(
 ): ServerProcess | undefined {
   if (!theirs) return undefined
   const { program, container } = theirs
-  const ask = (withinMs: number): Promise<number | undefined> =>
+  const ask = (withinMs: number): Promise<number | string> =>
     statusOf(url(UPDATES_DIRECT_PORT) + (program.ready ?? '/'), withinMs)
   return new ServerProcess({
     ...{ container: new MachineContainer(container), what: 'the update server', fault },
@@ -27,16 +28,18 @@ export function theirUpdateServer(
   })
 }
 
+const WITNESS_WITHIN_MS = 20_000
+
 /** The port through which the conductor asks the update server, as operators do. */
 export function operatorsPort(updates: UpdateServerHandle, kernel: Kernel): Port {
-  const { direct, program } = updates
+  const { direct, program, over } = updates
   if (program === undefined) return updatesPort(direct)
   const { tell, folder } = program
   const catalogue = new TheirCatalogue({
     kernel,
-    telling: (what) => updates.telling(what),
-    told: (done) => updates.told(done),
-    tell: (change) => tellServer({ tell, folder, url: direct }, change),
+    telling: (what) => withTimeout(WITNESS_WITHIN_MS, updates.telling(what)),
+    told: (done) => withTimeout(WITNESS_WITHIN_MS, updates.told(done)),
+    tell: (change) => tellServer({ tell, folder, url: direct, over }, change),
   })
   return theirUpdatesPort(direct, catalogue)
 }

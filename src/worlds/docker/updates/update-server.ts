@@ -20,7 +20,7 @@ export interface UpdateServerHandleOptions {
   readonly releases: Pick<Releases, 'build'>
   /** Somebody else's server; absent: it is the platform's own. */
   readonly theirs?: { readonly program: TheirUpdates } | undefined
-  readonly process: Pick<ServerProcess, 'runs' | 'kill' | 'hang'>
+  readonly process: Pick<ServerProcess, 'runs' | 'closed' | 'kill' | 'hang'>
   /** A number that no other cut has. */
   readonly newId: () => CutId
 }
@@ -51,6 +51,11 @@ export class UpdateServerHandle {
   }
   get machine(): { readonly running: boolean } {
     return { running: this.#options.process.runs }
+  }
+
+  /** Aborts when the trial is over. */
+  get over(): AbortSignal {
+    return this.#options.process.closed
   }
 
   /** Undefined: it is the platform's own. */

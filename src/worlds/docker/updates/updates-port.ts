@@ -8,7 +8,6 @@ import type { OmahaAnswer, UpdatesRequest } from '../../../updates/engine/ports.
 import { OmahaInvalid } from '../../../updates/omaha/errors.ts'
 import type { AdminAnswer } from '../../../updates/server/admin.ts'
 import { oneLine } from '../engine/errors.ts'
-import { withTimeout } from '../engine/time-limits.ts'
 import { bearer } from '../http/bearer.ts'
 import { post, type PostOutcome } from '../http/post.ts'
 import type { TheirCatalogue } from './their-catalogue.ts'
@@ -32,8 +31,8 @@ export const theirUpdatesPort =
   (raw, reply) => {
     const request = raw as UpdatesRequest // as above
     if (request.kind === 'omaha') return updatesPort(base)(raw, reply)
-    const late = withTimeout(request.withinMs, their.ask(request.what, request.body))
-    late.then(
+    // `withinMs` is made for calls to the store; the command that tells the server has a limit of its own
+    their.ask(request.what, request.body).then(
       (answer) => reply.answer(ok(answer)),
       (error: unknown) => reply.answer(unknown(oneLine(error))),
     )
