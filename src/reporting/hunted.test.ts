@@ -56,6 +56,17 @@ test('shards that never put their promise to the test are undecided, though anot
   expect(resultOfHunt(joinHunts([...sought, judging]))?.judgement.verdict).toBe('undecided')
 })
 
+test('a promise that had cases, and was decided in none, leaves the whole hunt undecided', () => {
+  const invariant = held.judgement.invariants[0]!.id
+  const verdict = (of: number, cases: number) => {
+    const { hunt, runs } = hunted([share({ of, done: [1] })], [held])
+    const shortestUndecided = { schedule: held.schedule, invariant, why: 'it cannot tell' }
+    return resultOfHunt({ runs, hunt: { ...hunt, shortestUndecided, judged: { [invariant]: cases } } })?.judgement
+      .verdict
+  }
+  expect([verdict(1, 0), verdict(1, 1), verdict(2, 0)]).toEqual(['undecided', 'holds', 'holds'])
+})
+
 test('shards make one hunt: sums, and each bug once by its smallest schedule, the one that matters most first', () => {
   const all = joinHunts(shards)
   expect(all.hunt).toMatchObject({

@@ -119,16 +119,22 @@ export function resultOfHunt({ hunt, runs: [shown] }: Hunted): RunResult | undef
   }
 }
 
-/** A hunt for one promise says nothing where no schedule put that to the test. Beside a shard the others may have. */
+/**
+ * A hunt for one promise says nothing where no schedule put that to the test, and no hunt of one that had cases and decided none. Beside
+ * a shard the others may have.
+ */
 function ifNeverJudged(
   judgement: RunResult['judgement'],
-  { shares = [], judged = {} }: Pick<HuntSummary, 'shares' | 'judged'>,
+  { shares = [], judged = {}, shortestUndecided: open }: Pick<HuntSummary, 'shares' | 'judged' | 'shortestUndecided'>,
 ): RunResult['judgement'] {
   const sought = shares.flatMap(({ options, of, done }) =>
     done.length === of ? (/--invariant (\S+)/.exec(options)?.[1] ?? []) : [],
   )
   const never = sought.filter((id) => (judged[id] ?? 0) === 0)
-  return leftOpen(judgement, never, NEVER_JUDGED)
+  const isWhole = shares.length > 0 && shares.every(({ of, done }) => done.length === of)
+  return open && isWhole && judged[open.invariant] === 0
+    ? leftOpen(judgement, [open.invariant], `no schedule of the hunt decided it: ${open.why}`)
+    : leftOpen(judgement, never, NEVER_JUDGED)
 }
 
 /** The run alone, as it was before `resultOfHunt`. */
