@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process'
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -33,13 +33,29 @@ test.each([
   ['export default {', 'cannot be loaded'],
 ])('%s is refused', async (text, why) => await expect(ownPromises(folderWith(text))).rejects.toThrow(why))
 
+const main = fileURLToPath(new URL('main.ts', import.meta.url))
+const env = { ...process.env, NODE_OPTIONS: '' }
+const typedIn =
+  (cwd: string) =>
+  (...args: readonly string[]): string =>
+    spawnSync(process.execPath, [main, ...args], { cwd, encoding: 'utf8', env }).output.join('')
+
+test('a run that one of them left undecided does not hold where it is not known, and is shown where it lies now', () => {
+  const cwd = folderWith(
+    `export default { invariants: [{ ...${mine}, judge: () => ({ kind: 'undecided', why: 'no' }) }] }`,
+  )
+  const seatrial = typedIn(cwd)
+  seatrial('run', 'talk/tripledouble', '--out', 'open')
+  rmSync(join(cwd, 'seatrial.config.mjs'))
+  renameSync(join(cwd, 'open'), join(cwd, 'moved'))
+  expect(seatrial('judge', 'moved')).toContain('did not decide the promise "mine", which is not known here')
+  expect(seatrial('report', 'moved/result.json')).toMatch(/^replay +npx seatrial replay moved$/m)
+})
+
 test('every command that judges or counts knows them', () => {
   const broken = `() => ({ kind: 'violated', violation: { says: 'It is not.', at: 0, events: [] } })`
   const cwd = folderWith(`export default { invariants: [{ ...${mine}, helper() {} }] }`)
-  const main = fileURLToPath(new URL('main.ts', import.meta.url))
-  const env = { ...process.env, NODE_OPTIONS: '' }
-  const seatrial = (...args: readonly string[]): string =>
-    spawnSync(process.execPath, [main, ...args], { cwd, encoding: 'utf8', env }).output.join('')
+  const seatrial = typedIn(cwd)
   seatrial('hunt', '--seed', '1', '--runs', '2', '--updates', 'never', '--fleet', 'never', '--out', 'hunt')
   expect(seatrial('merge', 'hunt')).toMatch(/^untried .*\bmine\b/m)
   rmSync(join(cwd, 'hunt', 'result.json')) // as where it was killed

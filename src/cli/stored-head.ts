@@ -1,7 +1,7 @@
 // What a stored result says before its events: a long history is not read for it.
 
 import { join } from 'node:path'
-import { type OwnPromises, violatedBy } from '../harness/judge.ts'
+import type { OwnPromises } from '../harness/judge.ts'
 import { headInLine, type ResultHead } from '../reporting/result-codec.ts'
 import { count } from '../reporting/time-words.ts'
 import { UsageError } from './exit.ts'
@@ -21,13 +21,17 @@ function headOf(result: string): ResultHead {
   return head
 }
 
-/** That the run broke a promise of one's own that is not known here: it would look mended. Undefined: it did not. */
+/** That the run's verdict rests on a promise of one's own that is not known here: it would look mended. Undefined: it does not. */
 export function promiseLacking(result: string, own: OwnPromises): string | undefined {
   const { judgement } = headOf(result)
-  const id = judgement && violatedBy(judgement).find((each) => noSuchPromise(each, own) !== undefined)
+  const kind = judgement?.verdict === 'undecided' ? 'undecided' : 'violated'
+  const lacking = judgement?.invariants.find(
+    ({ id, verdict }) => verdict.kind === kind && noSuchPromise(id, own) !== undefined,
+  )
+  const what = kind === 'undecided' ? 'did not decide' : 'did not keep'
   return (
-    id &&
-    `${result}: did not keep the promise "${id}", which is not known here: name it in a seatrial.config.ts in this folder`
+    lacking &&
+    `${result}: ${what} the promise "${lacking.id}", which is not known here: name it in a seatrial.config.ts in this folder`
   )
 }
 

@@ -7,7 +7,8 @@ import { formats } from '../../reporting/formats/index.ts'
 import { inOrderOfTime } from '../../worlds/docker/observer/write-times.ts'
 import { EXIT, type ExitCode, UsageError } from '../exit.ts'
 import { readKilled, readResult, writeText } from '../files.ts'
-import { filesOfRunIn, inRun, RECORD, startsAs } from '../run-files.ts'
+import { replayOf } from '../results.ts'
+import { filesOfRunIn, inRun, RECORD, runAt, startsAs } from '../run-files.ts'
 import { render } from '../show.ts'
 import { judged } from '../judge-again.ts'
 import { ownPromises } from '../own-promises.ts'
@@ -55,5 +56,6 @@ async function clusterReport(run: string, format: string): Promise<string> {
   const result = killed
     ? judged(run, { ...killed, events: inOrder(killed) }, await ownPromises())
     : await readResult(run)
-  return render(result, format)
+  // it may have been moved, or downloaded; the JSON is what was stored
+  return render(format === 'json' ? result : { ...result, replay: replayOf(runAt(run), result.platformPath) }, format)
 }
