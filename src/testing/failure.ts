@@ -13,6 +13,8 @@ import { describeStep } from '../schedule/words.ts'
 export interface Broken {
   readonly tried: Tried | Timed
   readonly origin?: Origin
+  /** Why the test fails, where this one run does not show it. */
+  readonly because?: string
   /** Where the report goes; absent: in a place of its own. */
   readonly out: string | undefined
 }
@@ -23,12 +25,16 @@ export const neverJudged = (tried: Timed, invariant: string): Timed => ({
   judgement: leftOpen(tried.judgement, [invariant], NEVER_JUDGED),
 })
 
+/** A longer one is due at once. */
+const LONGEST_TIMER_MS = 2 ** 31 - 1
+
 /**
  * Writes the run's report too.
  * @param withinMs as long as that may take: on a busy machine the test must fail with the find, and not with its time-out. With
  * no time left nobody else has a turn before it says what broke
  */
-export async function reportOf(platform: Platform, { tried, origin, out }: Broken, withinMs: number): Promise<string> {
+export async function reportOf(platform: Platform, broken: Broken, withinMs: number): Promise<string> {
+  const { tried, origin, because, out } = broken
   const wallMs = 'wallMs' in tried ? tried.wallMs : 0
   const about: About = {
     world: 'sim',
@@ -42,12 +48,16 @@ export async function reportOf(platform: Platform, { tried, origin, out }: Broke
   const result = resultOf(tried, about)
   const written =
     withinMs > 0
-      ? await Promise.race([filesOf(result, about).catch(notWritten), pause(withinMs, undefined, { ref: false })])
+      ? await Promise.race([
+          filesOf(result, about).catch(notWritten),
+          pause(Math.min(withinMs, LONGEST_TIMER_MS), undefined, { ref: false }),
+        ])
       : undefined
   const { verdict } = tried.judgement
   const { steps, topology } = tried.schedule
   return [
     `${VERDICT_SIGNS[verdict]} ${VERDICT_WORDS[verdict].toUpperCase()}  ${headline(result)}`,
+    ...(because === undefined ? [] : [because]),
     `on ${topology.machines.length} machines:`,
     ...steps.map((step, index) => `  ${index + 1}. ${describeStep(step)}`),
     ...(written ?? ['The time of the test was up before its report was written.']),

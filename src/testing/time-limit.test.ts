@@ -1,0 +1,29 @@
+import { afterEach, expect, jest, test } from '@jest/globals'
+import { reference } from '../machine/reference.ts'
+import { expectTrial } from './expect-trial.ts'
+import { callTimeMs, runningTest, testTimeMs } from './time-limit.ts'
+
+afterEach(() => void jest.useRealTimers())
+
+test('0 is no limit in vitest', () => expect(runningTest({ timeout: 0 }).limitMs).toBe(Infinity))
+
+test('0 is the usual limit in jest', async () => expect(await testTimeMs()).toBeGreaterThanOrEqual(5_000), 0)
+
+test('the calls of a test share its time, which begins anew when it is tried again', () => {
+  const task = { timeout: 1_000, result: { retryCount: 0 } }
+  const at = (now: number): number => callTimeMs(runningTest(task), now)
+  expect([at(50), at(650), at(5_000)]).toEqual([1_000, 300, 0])
+  task.result.retryCount++
+  expect(at(6_000)).toBe(1_000)
+})
+
+test('a later call of this test has less time', async () => {
+  expect(await testTimeMs()).toBe(7_000)
+  expect(await testTimeMs()).toBeLessThan(7_000)
+}, 7_000)
+
+test('a hunt ends though timers are faked', async () => {
+  jest.useFakeTimers()
+  const { ms } = await expectTrial(reference).toHold({ updates: 'never', fleet: 'never', timeoutMs: 1_000 })
+  expect(ms).toBeGreaterThan(0)
+}, 15_000)

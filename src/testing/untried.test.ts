@@ -1,0 +1,94 @@
+import { afterEach, beforeEach, describe, expect, jest, test } from '@jest/globals'
+import fc from 'fast-check'
+import { z } from 'zod'
+import { held, type Invariant, undecided } from '../invariants/invariant.ts'
+import { reference } from '../machine/reference.ts'
+import { QUICK } from '../machine/tuning.ts'
+import { cluster } from '../schedule/arbitrary.ts'
+import { defineFault } from '../schedule/own-kinds.ts'
+import type { Schedule } from '../schedule/schedule.ts'
+import { expectTrial } from './expect-trial.ts'
+
+const warnings: string[] = []
+beforeEach(() => {
+  warnings.length = 0
+  jest.spyOn(process, 'emitWarning').mockImplementation((says) => void warnings.push(String(says)))
+})
+afterEach(() => void jest.restoreAllMocks())
+
+const few = { runs: 3, updates: 'never', fleet: 'never', out: '\0' } as const
+const trial = expectTrial(reference)
+const mine = (judge: Invariant['judge']): readonly Invariant[] => [
+  { id: 'mine', promise: 'It is so.', nature: 'safety', cases: 'reboot', judge },
+]
+const oneReboot: Schedule = {
+  ...{ seatrial: 'schedule', version: 1, seed: 1, topology: cluster({ both: 3 }), tuning: QUICK },
+  steps: [{ when: { at: 0 }, do: 'ask-reboot', machine: 'm1' }],
+}
+
+describe('a promise of one’s own', () => {
+  /** Undecided in the second run alone. */
+  const onceOpen = (cases: number): readonly Invariant[] => {
+    let runs = 0
+    return mine(() => (++runs === 2 ? undecided('cannot say') : held(cases)))
+  }
+
+  test('fails the test where it was undecided and never held', () =>
+    expect(trial.toHold({ ...few, invariants: onceOpen(0) })).rejects.toThrow(/UNDECIDED[^]*mine .*cannot say/))
+
+  test('passes without a word where it held in other runs', async () => {
+    await trial.toHold({ ...few, invariants: onceOpen(1) })
+    expect(warnings).toEqual([])
+  })
+
+  test('is left alone by a hunt for another', async () => {
+    await trial.toHold({ ...few, invariants: onceOpen(0), invariant: 'no-crash' })
+    expect(warnings).toEqual([])
+  })
+
+  test('is warned of where it had no case', async () => {
+    const invariants = mine(() => held(0))
+    await trial.toHold({ ...few, invariants })
+    await trial.toHoldOn(oneReboot, { invariants })
+    expect(warnings).toEqual([
+      expect.stringContaining('mine had no case in 3 schedules'),
+      expect.stringContaining('mine had no case in 1 schedule'),
+    ])
+  })
+})
+
+describe('runs', () => {
+  test('that there was no time for are warned of', async () => {
+    await trial.toHold({ ...few, runs: 500, timeoutMs: 1 })
+    expect(warnings).toEqual([expect.stringMatching(/^1 of 500 schedules .*timeoutMs/)])
+  })
+
+  test('are all made without a limit', async () => {
+    expect(await trial.toHold({ ...few, timeoutMs: 0 })).toMatchObject({ runs: 3 })
+    expect(warnings).toEqual([])
+  })
+})
+
+test('a fault of one’s own that never took effect is warned of, unless it is left out', async () => {
+  const never = defineFault({
+    do: 'never',
+    schema: z.strictObject({ do: z.literal('never') }),
+    arbitrary: () => fc.constant({ do: 'never' as const }),
+    words: () => 'do nothing',
+    // eslint-disable-next-line require-yield
+    *apply() {
+      return 'cannot'
+    },
+  })
+  const faults = [never]
+  await trial.toHold({ ...few, faults, without: ['never' as never] })
+  await trial.toHoldOn(oneReboot, { faults })
+  expect(warnings).toEqual([])
+  await trial.toHold({ ...few, faults })
+  const steps = [...oneReboot.steps, { when: { at: 0 }, do: 'never' }] as Schedule['steps']
+  await trial.toHoldOn({ ...oneReboot, steps }, { faults })
+  expect(warnings).toEqual([
+    expect.stringContaining('no step "never" was applied in 3 schedules'),
+    expect.stringContaining('no step "never" was applied in 1 schedule'),
+  ])
+})

@@ -1,0 +1,70 @@
+// What a test asked for and did not get, though no promise broke: it must not pass without a word.
+
+import type { HuntTally } from '../harness/hunt-tally.ts'
+import type { Tried } from '../harness/trial.ts'
+import type { Invariant } from '../invariants/invariant.ts'
+import type { OnOneSchedule } from './options.ts'
+
+const schedules = (count: number): string => `${count} schedule${count === 1 ? '' : 's'}`
+
+/** Keeps for each of some promises the shortest run that left it undecided. */
+export class OpenPromises {
+  readonly #ids: ReadonlySet<string>
+  readonly #shortest = new Map<string, { readonly tried: Tried; readonly why: string }>()
+
+  constructor(promises: readonly Invariant[]) {
+    this.#ids = new Set(promises.map(({ id }) => id))
+  }
+
+  add(tried: Tried): void {
+    for (const { id, verdict } of tried.judgement.invariants) {
+      if (verdict.kind !== 'undecided' || !this.#ids.has(id)) continue
+      const fewest = this.#shortest.get(id)?.tried.schedule.steps.length ?? Infinity
+      if (tried.schedule.steps.length < fewest) this.#shortest.set(id, { tried, why: verdict.why })
+    }
+  }
+
+  /** The run of one that was undecided wherever it had a case. */
+  neverHeld({ judged, runs }: HuntTally): { readonly tried: Tried; readonly because: string } | undefined {
+    for (const [id, { tried, why }] of this.#shortest) {
+      if (!judged[id])
+        return { tried, because: `${id} held on no case in ${schedules(runs)}, and was undecided: ${why}` }
+    }
+    return undefined
+  }
+}
+
+export function tooFewRuns({ runs }: HuntTally, asked: number): readonly string[] {
+  if (runs >= asked || Number(asked) === Infinity) return []
+  return [
+    `${runs} of ${asked} schedules ran, then the time was up: give the test a longer time-out, and outside jest and vitest say it in timeoutMs`,
+  ]
+}
+
+/**
+ * Promises and kinds of step of one's own of which the runs say nothing.
+ * @param isWanted whether steps of this kind were to be played
+ */
+export function untried(
+  { runs, judged, steps }: HuntTally,
+  { invariants, faults, actions }: OnOneSchedule,
+  isWanted: (kind: string) => boolean,
+): readonly string[] {
+  const promises = (invariants ?? []).filter(({ id }) => !judged[id])
+  const kinds = [...(faults ?? []), ...(actions ?? [])].filter((kind) => isWanted(kind.do) && !steps[kind.do])
+  return [
+    ...promises.map(({ id }) => `${id} had no case in ${schedules(runs)}: nothing says that it holds`),
+    ...kinds.map(
+      (kind) => `no step "${kind.do}" was applied in ${schedules(runs)}: none was there, or each was skipped`,
+    ),
+  ]
+}
+
+/**
+ * No failure, since a slow machine gets less far; and not by the console, which some set-ups turn into one.
+ * @param at the lines of the stack, which begin with that of the test
+ */
+export function warn(warnings: readonly string[], at: string): void {
+  const [detail = ''] = at.split('\n')
+  for (const says of warnings) process.emitWarning(says, { type: 'SeatrialWarning', detail })
+}
