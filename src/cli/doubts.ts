@@ -2,8 +2,10 @@
 // small keeps names of what it could do without.
 
 import { doubtsOf } from '../fleet/ctl/check.ts'
+import { passedOverBySystemd } from '../fleet/manager/read/passed-over.ts'
 import { UnitFileInvalid } from '../fleet/unit-file/parse.ts'
 import { parseTypedUnitFile } from '../fleet/unit-file/typed.ts'
+import type { UnitOption } from '../fleet/unit-file/unit-file.ts'
 import { type NamedUnit, namesIn, unitsNamed, unusedApps } from '../reporting/unused-apps.ts'
 import { closestName } from '../runtime/meant.ts'
 import type { Schedule } from '../schedule/schedule.ts'
@@ -16,17 +18,24 @@ import { doubtfulChannels } from '../schedule/slips.ts'
 export function doubtsAbout(written: Schedule, played: Schedule): readonly string[] {
   const kept = new Set(played.steps)
   const files = written.steps.flatMap((step, index) =>
-    'file' in step && kept.has(step) ? { name: `steps[${index}].file`, text: step.file } : [],
+    'file' in step && kept.has(step) ? { name: `steps[${index}].file`, unit: step.unit, text: step.file } : [],
   )
   return [...passedOverIn(files), ...misspeltApps(played.apps, unitsNamed(played)), ...doubtfulChannels(written)]
 }
 
-/** What fleet passes over in unit files. Instances share a text, which is spoken of once. */
-export function passedOverIn(units: readonly NamedUnit[]): readonly string[] {
+/** What fleet or systemd pass over in a unit's file. */
+export const doubtsOfUnit = (unit: string, options: readonly UnitOption[]): readonly string[] => [
+  ...doubtsOf(options).map(({ text }) => text),
+  ...passedOverBySystemd(unit, options),
+]
+
+/** The same of several, each by its name. Instances share a text, which is spoken of once. */
+export function passedOverIn(units: readonly (NamedUnit & { readonly unit?: string })[]): readonly string[] {
   return [...Map.groupBy(units, ({ text }) => text)].flatMap(([text, [first]]) => {
     try {
-      const doubts = text === undefined ? [] : doubtsOf(parseTypedUnitFile(text))
-      return doubts.map((doubt) => `${first?.name}: ${doubt.text}`)
+      const doubts =
+        text === undefined || !first ? [] : doubtsOfUnit(first.unit ?? first.name, parseTypedUnitFile(text))
+      return doubts.map((doubt) => `${first?.name}: ${doubt}`)
     } catch (error) {
       if (error instanceof UnitFileInvalid) return [] // its step fails, and says why
       throw error

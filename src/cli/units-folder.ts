@@ -10,6 +10,7 @@ import { isRecognised } from '../fleet/unit-file/names.ts'
 import { UnitFileInvalid } from '../fleet/unit-file/parse.ts'
 import { parseTypedUnitFile } from '../fleet/unit-file/typed.ts'
 import { printableLine } from '../reporting/printable.ts'
+import { doubtsOfUnit } from './doubts.ts'
 import { UsageError } from './exit.ts'
 import { readText } from './read-text.ts'
 import { paint, warn } from './terminal.ts'
@@ -84,17 +85,16 @@ function filesIn(path: string): readonly string[] {
   }
 }
 
-/** @returns `doubts`: what of it fleet passes over */
+/** @returns `doubts`: what of it fleet or systemd pass over */
 function unitIn(
   file: string,
 ): { readonly text: string; readonly doubts: readonly string[] } | { readonly why: string } {
   try {
     const text = readText(file)
     const options = parseTypedUnitFile(text)
-    const findings = findingsOf(basename(file), options)
-    const problem = findings.find(({ kind }) => kind === 'problem')
+    const problem = findingsOf(basename(file), options).find(({ kind }) => kind === 'problem')
     if (problem) return { why: problem.text }
-    return { text, doubts: findings.map((finding) => finding.text) }
+    return { text, doubts: doubtsOfUnit(basename(file), options) }
   } catch (error) {
     if (error instanceof UsageError) return { why: error.message.replace(`${file}: `, '') }
     if (error instanceof UnitFileInvalid) return { why: error.message }

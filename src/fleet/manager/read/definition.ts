@@ -44,13 +44,14 @@ export interface ReadOn {
   readonly files: MachineFiles
 }
 
-export function definitionOf(
+export const definitionOf = (
   unit: UnitName,
   { options, hash }: Pick<ReadFile, 'options' | 'hash'>,
   on: ReadOn,
-): Definition | Unusable {
+): Definition | Unusable => bySettings(unit, new Settings(options), on, hash)
+
+export function bySettings(unit: UnitName, settings: Settings, on: ReadOn, hash = ''): Definition | Unusable {
   if (unit.includes('@.')) return { kind: 'bad-setting', reason: 'the name of a template has no instance' }
-  const settings = new Settings(options)
   const expand = specifiersOf(unit, on.files)
   try {
     const body = bodyOf(unit, settings, expand, on.defaults)
