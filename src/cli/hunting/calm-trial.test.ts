@@ -15,6 +15,8 @@ test('a unit that no machine takes is named before a hunt, and whether others ru
   expect(notRunning({ topology, unitFiles: [web] })).toBeUndefined()
   expect(notRunning({ topology, unitFiles: [web, db] })).toEqual({ why, isAll: false })
   expect(notRunning({ topology, unitFiles: [db] })).toEqual({ why, isAll: true })
+  const global = { ...db, text: `${db.text}Global=true\n` }
+  expect(notRunning({ topology, unitFiles: [web, global] })).toEqual({ why, isAll: false })
 })
 
 const served = (name: string, flags: string) => ({

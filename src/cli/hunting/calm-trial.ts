@@ -5,8 +5,10 @@ import { instancesOf, ownUnits } from '../../actions/unit-pool.ts'
 import type { DrawnUnit } from '../../actions/units-arbitrary.ts'
 import type { HuntOptions } from '../../harness/hunt.ts'
 import { runTrialNow, type Tried } from '../../harness/trial.ts'
+import { everyUnitOf } from '../../invariants/fleet/registry-history.ts'
 import { steadyState } from '../../invariants/fleet/steady-state.ts'
 import { whyNotRun } from '../../invariants/fleet/why-not-run.ts'
+import { isUnplaceable } from '../../invariants/fleet/without-place.ts'
 import { eventsOf } from '../../invariants/history/kinds.ts'
 import { type View, viewOf } from '../../invariants/history/view.ts'
 import { reference } from '../../machine/reference.ts'
@@ -94,7 +96,6 @@ export function notRunning(own: Partial<OwnCluster>): NotRunning | undefined {
 
 /** The promise excuses such a unit as long as others run. */
 function withoutPlace(view: View): string | undefined {
-  const placed = new Set(eventsOf(view, 'unit.placed').map(({ unit }) => unit))
-  const unit = eventsOf(view, 'unit.unplaceable').find((event) => !placed.has(event.unit))?.unit
+  const unit = everyUnitOf(view).find(({ name }) => isUnplaceable(view, name))?.name
   return unit && `${unit} ${whyNotRun(view, unit)}`
 }
