@@ -33,7 +33,7 @@ const policySchema = z
     safeMode: field('boolean', 'One machine first; and the group is stopped when too many updates run out of time'),
     disableUpdatesOnFailedRollout: field('boolean', 'The group is stopped if the first machine to try a version fails'),
     officeHours: field('boolean', 'Only Monday to Friday from 09:00 to 17:00 in `timeZone`'),
-    timeZone: field('string', 'For office hours, such as Europe/Berlin; empty: none'),
+    timeZone: field('string', 'For office hours; at first Europe/Berlin, as with Nebraska; empty: none'),
     requireSignature: field('boolean', 'Its channel refuses releases that are published without a signature'),
   })
   .partial()

@@ -105,6 +105,9 @@ test('a limit that nobody goes by is told of, and so are locks that do not keep 
     'a-1 reboots without a lock, whatever max says',
     'a-1 reboots without a lock, whatever soak says',
   ])
+  expect(await remarks({ canary: { machines: 1, soak: '6h' }, app: { machines: 3, after: 'canary' } })).toEqual([
+    'app comes after canary, and does not wait for its last machine to soak',
+  ])
   expect(await remarks({ a: { machines: 4, max: 2, units: {} }, b: { machines: 1, units: {} } })).toEqual([
     expect.stringContaining('so 3 instances of one may be down at once'),
   ])

@@ -135,9 +135,16 @@ export function remarksOn({
   const empty = Object.keys(limits)
     .filter((group) => machines.every((spec) => spec.group !== group))
     .map((group) => `no machine is in ${group || 'the default reboot group'}: its set-max changes nothing`)
+  const soaking = new Map(locked.flatMap(({ id, group, soakMs = 0 }) => (soakMs > 0 ? [[id, group] as const] : [])))
+  const early = new Set(
+    locked.flatMap(({ group, after = [] }) => {
+      const first = after.map((id) => soaking.get(id)).find((other) => other !== undefined && other !== group)
+      return first === undefined ? [] : `${group} comes after ${first}, and does not wait for its last machine to soak`
+    }),
+  )
   const withUnits = [...new Set(locked.flatMap(({ group, fleet }) => (fleet ? group : [])))]
   const atOnce = withUnits.reduce((sum, group) => sum + (limits[group] ?? 1), 0)
   const apart = `units run in ${withUnits.length} groups with a lock each, so ${atOnce} instances of one may be down at once, and no promise breaks`
   const doubts = [...passedOverIn(unitFiles), ...misspeltApps(apps, unitFiles)].map((doubt) => printableLine(doubt))
-  return [...inVain, ...empty, ...(withUnits.length > 1 ? [apart] : []), ...doubts]
+  return [...inVain, ...empty, ...early, ...(withUnits.length > 1 ? [apart] : []), ...doubts]
 }

@@ -14,12 +14,15 @@ import { printableLine } from '../../reporting/printable.ts'
 import type { ClusterText } from '../../schedule/cluster-text.ts'
 import { isServer } from '../../updates/engine/update-conf.ts'
 import { UsageError } from '../exit.ts'
-import { readText } from '../read-text.ts'
+import { readWithBytes } from '../read-text.ts'
 import { paint, warn } from '../terminal.ts'
 import { type Provisioned, provisionedBy, together } from '../provisioning/embedded.ts'
 
 const NO_ZONE =
   "the window goes by the machine's own time zone, and no link at /etc/localtime names it: UTC is taken, unless you write timeZone"
+
+const MARKED =
+  'begins with a byte-order mark, which a machine may misread: it is taken as it was meant, and seatrial check-config says more'
 
 /**
  * @param paths the least important first
@@ -44,11 +47,16 @@ export function configuredBy(paths: readonly string[], hasWindow: boolean): Part
 }
 
 function read(path: string): Provisioned<KnownFile> {
-  const { files, zone } = provisionedBy({ name: path, text: readText(path) })
+  const { text, bytes } = readWithBytes(path)
+  const { files, zone } = provisionedBy({ name: path, text })
   const known = files.flatMap((file) => {
     const kind = confKind(file)
     return kind === undefined || kind === 'fleet.conf' ? [] : [{ ...file, kind }]
   })
+  const isMarked = /^(?:efbbbf|fffe|feff)/.test(bytes.toString('hex', 0, 3))
+  // the mark of a file that holds others reaches no machine
+  if (isMarked && known.some((file) => file.text === text))
+    warn(`${paint.yellow('mind')} ${printableLine(path)}: ${MARKED}`)
   if (known.length > 0) return { files: known, zone }
   throw new UsageError(`${path}: expected an update.conf or a TOML file of zincati, or a file that holds one`)
 }

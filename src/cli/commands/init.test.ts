@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
-import { afterAll, expect, test } from '@jest/globals'
+import { afterAll, expect, jest, test } from '@jest/globals'
 import { Command } from 'commander'
 import { readSetting } from '../files.ts'
 import { initCommand, initOptions } from './init.ts'
@@ -42,6 +42,17 @@ test('it takes over what a machine is configured with, however the file was save
     strategy: 'etcd-lock',
     window: { start: 'Thu 23:00', length: '1h' },
   })
+})
+
+test('a byte-order mark is told of where a machine would read it', async () => {
+  const told = async (name: string, text: string): Promise<string> => {
+    writeFileSync(at(name), `\uFEFF${text}`)
+    using stderr = jest.spyOn(process.stderr, 'write').mockReturnValue(true)
+    await init(at(name), '--out', at('marked.yaml'), '--force')
+    return stderr.mock.calls.map(([line]) => line).join('')
+  }
+  expect(await told('update.conf', 'GROUP=beta\n')).toContain('update.conf: begins with a byte-order mark')
+  expect(await told('node.yaml', '#cloud-config\ncoreos: { update: { group: beta } }')).not.toContain('byte-order')
 })
 
 const PERIODIC = '[[updates.periodic.window]]\ndays = ["Sat"]\nstart_time = "22:30"\nlength_minutes = 60\n'
