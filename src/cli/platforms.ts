@@ -3,14 +3,14 @@
 import { existsSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { types } from 'node:util'
-import { closestName } from '../runtime/meant.ts'
+import { isPlatform, mistakeIn, NO_PLATFORM } from '../harness/own/platform.ts'
 import type { Platform } from '../machine/platform.ts'
-import { misplacedServer, mistakeInPrograms } from '../machine/programs.ts'
 import { reference } from '../machine/reference.ts'
 import { UsageError } from './exit.ts'
 import { checkedPieces } from './own-pieces.ts'
 import { guardProcess } from './subject.ts'
+
+export { mistakeIn }
 
 export interface LoadedPlatform {
   readonly platform: Platform
@@ -41,37 +41,6 @@ export async function loadPlatform(path: string | undefined): Promise<LoadedPlat
   return { platform: checkedPieces(loaded.default), module }
 }
 
-const NO_PLATFORM = 'is no platform, expected an object with name, proveBoot and lockDaemon'
-
-/** What types would tell, where nobody checks them. Undefined: nothing. */
-export function mistakeIn(platform: Platform): string | undefined {
-  if (!isPlatform(platform)) return `this ${NO_PLATFORM}`
-  return (
-    mistakeAmong(platform, { ...reference, programs: undefined }) ??
-    mistakeAmong(platform.fleet, reference.fleet) ??
-    mistakeInPrograms(platform.programs) ??
-    misplacedServer(platform)
-  )
-}
-
-const lettersOf = (name: string): string => (name.toLowerCase().match(/[a-z\d]/g) ?? []).toSorted().join('')
-
-function mistakeAmong(pieces: object | undefined, known: object): string | undefined {
-  for (const meant of Object.keys(known)) {
-    // beside the reference's piece it would never run, and the reference be on trial
-    const isOwn = Reflect.get(pieces ?? {}, meant) !== Reflect.get(known, meant)
-    const slip = Object.keys(pieces ?? {}).find(
-      (name) =>
-        !(name in known) && (lettersOf(name) === lettersOf(meant) || (!isOwn && closestName(name, [meant]) === meant)),
-    )
-    if (slip !== undefined) return `there is no piece ${slip}, expected ${meant}`
-    if (types.isAsyncFunction(Reflect.get(pieces ?? {}, meant))) {
-      return `${meant} is async, expected a generator without it: a program waits by yield*`
-    }
-  }
-  return undefined
-}
-
 /** Where a module awaits what never comes, Node would end this process without a word of it. */
 function untilLoaded<T>(loading: Promise<T>): Promise<T> {
   const never = Promise.withResolvers<T>()
@@ -79,13 +48,3 @@ function untilLoaded<T>(loading: Promise<T>): Promise<T> {
   process.once('beforeExit', giveUp)
   return Promise.race([loading, never.promise]).finally(() => process.off('beforeExit', giveUp))
 }
-
-const isPlatform = (value: unknown): value is Platform =>
-  typeof value === 'object' &&
-  value !== null &&
-  'name' in value &&
-  typeof value.name === 'string' &&
-  'proveBoot' in value &&
-  typeof value.proveBoot === 'function' &&
-  'lockDaemon' in value &&
-  typeof value.lockDaemon === 'function'

@@ -8,12 +8,13 @@ import { held, type Invariant } from '../invariants/invariant.ts'
 import { notJudged, notKnown } from '../invariants/not-known.ts'
 import { putToTheTest } from '../invariants/put-to-the-test.ts'
 import { shutWindows } from '../invariants/locks/shut-windows.ts'
-import type { InvariantVerdict, Judgement } from '../invariants/verdict.ts'
+import type { GoalVerdict, InvariantVerdict, Judgement } from '../invariants/verdict.ts'
 import { type View, viewOf } from '../invariants/history/view.ts'
 import { stillOpen, waitsOf } from '../invariants/waits.ts'
 import type { Setting } from '../machine/setting.ts'
 import type { Schedule } from '../schedule/schedule.ts'
 import { expectedOf } from './expected.ts'
+import { askOwnGoal } from './own/goals.ts'
 
 /** Promises and goals of one's own, beside those that are always judged. */
 export interface OwnPromises {
@@ -27,8 +28,11 @@ export function judge(tried: Setting | Schedule, events: readonly Event[], own: 
   const judged = despiteTheHost(view, judgeInvariants(view, [...invariants, ...(own.invariants ?? [])]))
   const verdict = worst(judged)
   const late = judged.some(isLate)
+  const asked = own.goals?.map((goal) => askOwnGoal(goal, view)) ?? []
+  const failure = asked.find((each) => each.failure !== undefined)?.failure
   const assumed = assumptions.map(({ id, says, broken }) => {
-    const why = broken(view, { hold: verdict === 'holds', late })
+    const ofGoal = failure !== undefined && id === 'harness-sound' ? { why: failure, events: [] } : undefined
+    const why = broken(view, { hold: verdict === 'holds', late }) ?? ofGoal
     return why ? { id, says, broken: why } : { id, says }
   })
   const [waits, shut, unknown] = [waitsOf(view), shutWindows(view), notKnown(view)]
@@ -36,10 +40,12 @@ export function judge(tried: Setting | Schedule, events: readonly Event[], own: 
     verdict: assumed.some((assumption) => 'broken' in assumption) ? 'harness-fault' : verdict,
     assumptions: assumed,
     invariants: judged,
-    goals: [...goals, ...(own.goals ?? [])].map(({ id, says, met }) => {
-      const event = met(view)
-      return event ? { id, says, met: true, event: event.id } : { id, says, met: false }
-    }),
+    goals: goals
+      .map(({ id, says, met }): GoalVerdict => {
+        const event = met(view)
+        return event ? { id, says, met: true, event: event.id } : { id, says, met: false }
+      })
+      .concat(asked.map((each) => each.verdict)),
     ...(waits.length === 0 ? {} : { waits }),
     ...(shut.length === 0 ? {} : { shutWindows: shut }),
     ...(unknown.length === 0 ? {} : { notKnown: unknown }),
@@ -72,7 +78,7 @@ function despiteTheHost(view: View, judged: readonly InvariantVerdict[]): readon
 
 function worst(verdicts: readonly InvariantVerdict[]): 'holds' | 'violated' | 'undecided' {
   const kinds = verdicts.map(({ verdict }) => verdict.kind)
-  return kinds.includes('violated') ? 'violated' : kinds.includes('undecided') ? 'undecided' : 'holds'
+  return kinds.includes('violated') ? 'violated' : kinds.every((kind) => kind === 'holds') ? 'holds' : 'undecided'
 }
 
 /** The first promise that is undecided for another reason than machines that still wait to reboot. */

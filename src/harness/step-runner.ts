@@ -9,9 +9,11 @@ import type { ConductorFact } from '../history/event.ts'
 import { type Call, firstOf, join, type Program, record, sleep } from '../runtime/operation.ts'
 import type { Task } from '../runtime/task.ts'
 import { isFault } from '../schedule/kinds.ts'
+import { isOwnKind } from '../schedule/own-kinds.ts'
 import type { Step } from '../schedule/schedule.ts'
 import { describeOperation } from '../schedule/words.ts'
 import { awaitEvent } from '../worlds/world.ts'
+import { applyOwnAction, applyOwnFault } from './own/steps.ts'
 import type { Storm } from './storm.ts'
 
 /** What else there is to know of a step. */
@@ -72,7 +74,10 @@ class StepRunner {
 
   *action(step: ActionStep, instead: Call<Answered> | undefined): Program<void> {
     yield* record<ConductorFact>({ kind: 'step.applied', ...this.#step })
-    const answered = yield* instead ?? actionOf(step).apply(step, this.#storm.quiescence.setting)
+    const [action, { setting }] = [actionOf(step), this.#storm.quiescence]
+    const answered = yield* (
+      instead ?? (isOwnKind(action) ? applyOwnAction(action, step, setting) : action.apply(step, setting))
+    )
     this.#storm.done()
     yield* record<ConductorFact>({ kind: 'operator.answered', ...this.#step, ...answered })
   }
@@ -87,7 +92,8 @@ class StepRunner {
       return
     }
     for (const each of own) targets.set(each, this.#number)
-    const applied = yield* faultOf(step).apply(step, schedule)
+    const fault = faultOf(step)
+    const applied = yield* isOwnKind(fault) ? applyOwnFault(fault, step, schedule) : fault.apply(step, schedule)
     if (typeof applied === 'string') {
       for (const each of own) targets.delete(each)
       this.#storm.done()

@@ -32,20 +32,54 @@ export const defineAction = <Fields extends StepFields>(action: Action<Fields>):
   kind: 'action',
 })
 
+const added = new Set<object>()
+
+export const isOwnKind = (kind: object): boolean => added.has(kind)
+
 /**
  * From here on this process knows them. To add the same ones again does nothing.
- * @throws RangeError where a name is taken
+ * @throws RangeError where one lacks a field, or its name is taken
  */
 export function addKinds(own: OwnKinds): void {
-  for (const [registry, added] of [
-    [faults, own.faults ?? []],
-    [actions, own.actions ?? []],
-  ] as const) {
-    for (const kind of added) {
-      const known: object | undefined = Object.hasOwn(kinds, kind.do) ? kinds[kind.do as keyof typeof kinds] : undefined
-      if (known === kind) continue
-      if (known) throw new RangeError(`a kind of step is called "${kind.do}" already`)
+  const lists = [
+    ['fault', faults, own.faults ?? []],
+    ['action', actions, own.actions ?? []],
+  ] as const
+  for (const [sort, , list] of lists) {
+    if (!Array.isArray(list)) throw new RangeError(`${sort}s is no list, expected [ … ]`)
+    for (const [index, kind] of (list as readonly unknown[]).entries()) refuseUnfit(kind, sort, `${sort}s[${index}]`)
+  }
+  for (const [, registry, list] of lists) {
+    for (const kind of list) {
+      if (added.has(kind)) continue
+      if (Object.hasOwn(kinds, kind.do)) throw new RangeError(`a kind of step is called "${kind.do}" already`)
       for (const each of [registry, kinds]) Object.assign(each, { [kind.do]: kind })
+      added.add(kind)
     }
+  }
+}
+
+const NEEDED = ['words', 'arbitrary', 'apply']
+const OPTIONAL = ['notApplicable', 'canMoveTo', 'simpler', 'targets', 'cutsOff', 'aftermath']
+
+/** What types would tell, where nobody checks them: a hunt would stumble over it later, in our source. */
+function refuseUnfit(kind: unknown, sort: 'fault' | 'action', place: string): void {
+  const valueOf = (field: string): unknown => Reflect.get(Object(kind), field)
+  const name = valueOf('do')
+  if (typeof name !== 'string') throw new RangeError(`${place} has no do, expected its name in schedules`)
+  const refuse = (why: string): never => {
+    throw new RangeError(`${place} (${name})${why}`)
+  }
+  const other = sort === 'fault' ? 'action' : 'fault'
+  if (valueOf('kind') === other) refuse(` belongs in ${other}s`)
+  for (const field of ['schema', ...NEEDED]) if (valueOf(field) === undefined) refuse(` has no ${field}`)
+  if (!('safeParse' in Object(valueOf('schema')))) refuse(': its schema is none of zod')
+  for (const field of [...NEEDED, ...OPTIONAL]) {
+    const value = valueOf(field)
+    if (value === undefined) continue
+    if (typeof value !== 'function') refuse(`: ${field} is no function`)
+    if (!Object.prototype.toString.call(value).includes('Async')) continue
+    const expected = field === 'apply' ? 'a generator without it: a program waits by yield*' : 'a function without it'
+    refuse(`: ${field} is async, expected ${expected}`)
   }
 }

@@ -1,0 +1,90 @@
+// Pieces of one's own, held to what their types say that they return. Otherwise whoever calls them would stumble, in our source.
+
+import type { Platform } from '../../machine/platform.ts'
+import { reference } from '../../machine/reference.ts'
+import {
+  fieldOf,
+  fields,
+  FUNCTION,
+  is,
+  isProgram,
+  NUMBER,
+  oneOf,
+  returnedWrong,
+  type Shape,
+} from '../../runtime/shapes.ts'
+
+const EXPECTED = 'a program: the piece is a generator, written with a star'
+const PROGRAM = is(EXPECTED, isProgram)
+/** Of a piece that is only waited for by `yield*`, as an operation is too. */
+const AWAITED = is(EXPECTED, (value) => typeof value === 'object' && fieldOf(value, Symbol.iterator) !== undefined)
+
+const SLOT = fields({ slot: oneOf('a', 'b') }, "{ kind: 'boot', slot, table, write } or { kind: 'none' }")
+const ATTRIBUTES = fields({ priority: NUMBER, tries: NUMBER })
+const TABLE = fields({ table: fields({ a: ATTRIBUTES, b: ATTRIBUTES }) })
+const NEXT_BOOT: Shape = (value) =>
+  fieldOf(value, 'kind') === 'none' ? undefined : (SLOT(value) ?? (fieldOf(value, 'write') ? TABLE(value) : undefined))
+
+const SERVICE = fields({ omaha: FUNCTION }, '{ omaha, admin }')
+
+const PIECES = {
+  chooseSlot: NEXT_BOOT,
+  proveBoot: AWAITED,
+  lockDaemon: PROGRAM,
+  updateEngine: PROGRAM,
+  openUpdates: SERVICE,
+  answerFleetLock: PROGRAM,
+}
+
+const OF_FLEET = { engine: PROGRAM, agent: PROGRAM, answerApi: AWAITED }
+
+/** The same platform, whose pieces throw where they return something else. The reference's are left as they are. */
+export function checkedPieces(platform: Platform): Platform {
+  const fleet = checkedAmong(platform.fleet, reference.fleet, OF_FLEET)
+  const all = checkedAmong(platform, reference, PIECES)
+  return fleet === platform.fleet ? all : withPieces(all, reference, [['fleet', fleet]])
+}
+
+function checkedAmong<Pieces extends object>(pieces: Pieces, known: Pieces, shapes: Record<string, Shape>): Pieces {
+  const own = Object.entries(shapes).flatMap(([name, shape]) => {
+    const piece = fieldOf(pieces, name)
+    if (typeof piece !== 'function' || piece === fieldOf(known, name)) return []
+    const apply = (_: unknown, __: unknown, given: unknown[]): unknown => {
+      try {
+        return returned(name, shape, Reflect.apply(piece, pieces, given))
+      } catch (error) {
+        if (shape !== SERVICE) throw error
+        return crashing(error)
+      }
+    }
+    return [[name, new Proxy(piece, { apply })] as const] // it keeps what is said of it, such as keepsTurns
+  })
+  return own.length === 0 ? pieces : withPieces(pieces, known, own)
+}
+
+/** An instance of a class has some of its pieces from its prototype, which spreading would leave behind. */
+function withPieces<Pieces extends object>(
+  pieces: Pieces,
+  known: Pieces,
+  own: readonly (readonly [string, unknown])[],
+): Pieces {
+  const inherited = [...Object.keys(known), 'programs'].map((name) => [name, fieldOf(pieces, name)] as const)
+  return { ...pieces, ...Object.fromEntries([...inherited.filter(([, piece]) => piece !== undefined), ...own]) }
+}
+
+function returned(name: string, shape: Shape, value: unknown): unknown {
+  const found = shape(value)
+  if (found === undefined) return value
+  const what = `what ${name} returns`
+  const error = new TypeError(`${found.path === '' ? '' : `${what}: `}${returnedWrong(what, found)}`)
+  error.stack = `TypeError: ${error.message}` // the piece has returned, and the lines would be ours
+  throw error
+}
+
+/** The update server is opened outside of any program, where nothing can crash: it does when it is asked. */
+function crashing(error: unknown): object {
+  const crash = (): never => {
+    throw error
+  }
+  return { omaha: crash, admin: crash }
+}

@@ -1,0 +1,43 @@
+// The pieces that take rules, as the package hands them out: beside a misspelt rule the reference's own would be followed.
+
+import { closestName } from '../../runtime/meant.ts'
+import { fieldOf, wrong } from '../../runtime/shapes.ts'
+import { ENGINE_RULES, updateEngine as plainEngine } from '../../updates/engine/engine.ts'
+import { SERVER_RULES } from '../../updates/server/rules.ts'
+import { openUpdateService as plainService } from '../../updates/server/service.ts'
+import { isAsync } from './failures.ts'
+
+export const updateEngine: typeof plainEngine = (config, handle, rules) => {
+  refuseWrongRules(updateEngine, rules, ENGINE_RULES)
+  return plainEngine(config, handle, rules)
+}
+
+export const openUpdateService: typeof plainService = (config, rules) => {
+  refuseWrongRules(openUpdateService, rules, SERVER_RULES)
+  return plainService(config, rules)
+}
+
+/** @param caller left out of the stack, which so begins with the line that called it */
+function refuseWrongRules(caller: (...given: never[]) => unknown, rules: object | undefined, known: object): void {
+  const mistake = rules === undefined || rules === known ? undefined : mistakeAmong(rules, known)
+  if (mistake === undefined) return
+  const error = new TypeError(`${caller.name}: ${mistake}`)
+  Error.captureStackTrace(error, caller)
+  throw error
+}
+
+function mistakeAmong(rules: object, known: object): string | undefined {
+  const names = Object.keys(known)
+  for (const name of Object.keys(rules).filter((each) => !names.includes(each))) {
+    const meant = closestName(name, names)
+    // an instance of a class may keep what it likes in its fields
+    if (meant === undefined && fieldOf(rules.constructor, 'name') !== 'Object') continue
+    return `there is no rule ${name}, expected ${meant ?? `one of ${names.join(', ')}`}`
+  }
+  for (const name of names) {
+    const [rule, type] = [fieldOf(rules, name), typeof fieldOf(known, name)]
+    if (typeof rule !== type) return `the rule ${name} ${wrong(rule, `a ${type}`).why}`
+    if (isAsync(rule)) return `the rule ${name} is async, expected a function without it`
+  }
+  return undefined
+}
