@@ -1,4 +1,5 @@
 import { afterEach, expect, jest, test } from '@jest/globals'
+import type { Topology } from '../machine/topology.ts'
 import { QUICK } from '../machine/tuning.ts'
 import type { GroupFigures } from '../planning/figures.ts'
 import type { Plan } from '../planning/plan.ts'
@@ -10,8 +11,10 @@ afterEach(() => void jest.restoreAllMocks())
 const HOUR = 3_600_000
 const spread = (median: number, most = median) => ({ median, most })
 
-function printed(group: Partial<GroupFigures>, plan: Partial<Plan> = {}, topology = cluster({ both: 3 })): string {
-  const write = jest.spyOn(process.stdout, 'write').mockReturnValue(true)
+const following = { machines: cluster({ both: 3 }).machines.map((machine) => ({ ...machine, channel: 'stable' })) }
+
+function printed(group: Partial<GroupFigures>, plan: Partial<Plan> = {}, topology: Topology = following): string {
+  const write = jest.spyOn(process.stdout, 'write').mockReturnValue(true).mockClear()
   const figures = { half: spread(HOUR), all: spread(2 * HOUR, 50 * HOUR), wait: spread(0), left: spread(0) }
   const groups = [{ group: '', machines: 3, hasWindows: false, curve: [0, 0.5, 1], ...figures, ...group }]
   printPlan({ topology, tuning: QUICK }, [
@@ -65,4 +68,31 @@ test('a promise that broke is said', () => {
   expect(printed({}, { max: 2, broken: { 'etcd-quorum': 4 } })).toContain(
     'with 2 at once etcd-quorum broke in 4 rollouts of 10',
   )
+})
+
+const LOSS = { group: 'etcd', machine: 'm0', others: 2, stuck: 0, waiting: 0, losesStore: false, remedy: '' }
+
+test('a promise that broke with a machine gone, or in a blackout, is said apart from the other rollouts', () => {
+  const losses = [{ ...LOSS, broken: ['etcd-quorum'] }]
+  const text = printed({}, { max: 2, broken: { 'etcd-quorum': 1 }, losses })
+  expect(text).toContain('etcd: m0 is gone, and others reboot all the same, which breaks etcd-quorum\n')
+  expect(text).toContain('with 2 at once etcd-quorum broke when m0 never came back\n')
+  const freezes = [{ dates: '2026-12-24', allMs: HOUR, broken: ['etcd-quorum'] }]
+  expect(printed({}, { broken: { 'etcd-quorum': 6 }, losses, freezes })).toContain(
+    'broke in 4 rollouts of 10, and when m0 never came back, and with the blackout of 2026-12-24\n',
+  )
+})
+
+test('where no machine takes updates, nobody is said to have a release', () => {
+  const [losses, freezes] = [[{ ...LOSS, stuck: 2 }], [{ dates: '2026-12-24', allMs: HOUR }]]
+  const text = printed({}, { withoutUpdates: true, losses, freezes }, cluster({ both: 3 }))
+  expect(text).toContain('No machine takes updates. Instead of a release, 3 machines are asked to reboot, in 10')
+  expect(text).not.toMatch(/have it|old release|publi/i)
+})
+
+test('a release is not said to reach machines that take no updates', () => {
+  const [first, ...others] = following.machines
+  const text = printed({}, {}, { machines: [{ ...first!, group: 'shop', channel: undefined }, ...others] })
+  expect(text).toContain('A release reaches 2 of 3 machines, in')
+  expect(text).toContain('Without a channel a machine takes no updates: shop\n')
 })

@@ -1,37 +1,37 @@
 // A rollout's plan as a table and a picture.
 
-import { strategyOf, type Topology } from '../machine/topology.ts'
+import { type MachineSpec, strategyOf, type Topology } from '../machine/topology.ts'
 import type { GroupFigures, Spread } from '../planning/figures.ts'
 import type { Plan } from '../planning/plan.ts'
-import { hasSeasons, type Planned } from '../planning/rollout.ts'
+import { hasSeasons, type Planned, takingPart } from '../planning/rollout.ts'
 import { count, spell } from '../reporting/time-words.ts'
 import { paint, print } from './terminal.ts'
+
+const OF_A_RELEASE = { done: 'have it', start: 'publication', started: 'Published', stays: 'on the old release' }
+const OF_REBOOTS = { done: 'have rebooted', start: 'request', started: 'Asked', stays: 'without a reboot' }
+
+const wordsOf = ({ withoutUpdates }: Plan): typeof OF_A_RELEASE => (withoutUpdates ? OF_REBOOTS : OF_A_RELEASE)
 
 export function printPlan(setting: Planned, plans: readonly Plan[]): void {
   const { topology } = setting
   const [first] = plans
   if (!first) return
   print(
-    `A release reaches ${count(topology.machines.length, 'machine')}, in ${count(first.rollouts, 'simulated rollout')} from any time of the ${hasSeasons(topology) ? 'year' : 'week'}.`,
+    `${whatHappens(first, topology)}, in ${count(first.rollouts, 'simulated rollout')} from any time of the ${hasSeasons(topology) ? 'year' : 'week'}.`,
   )
   print()
   const rows = plans.flatMap((plan) => plan.groups.map((group) => rowOf(plan, group, setting)))
+  const { done } = wordsOf(first)
   table([
-    ['group', 'at once', 'half have it', 'all have it', 'longest wait for others', 'left when the window closed'],
+    ['group', 'at once', `half ${done}`, `all ${done}`, 'longest wait for others', 'left when the window closed'],
     ...rows,
   ])
-  printIdle(topology)
-  printPictures(plans)
+  printIdle(first, topology)
+  printPictures(first, plans)
   for (const plan of plans) printStopped(plan, plans)
   for (const plan of plans) printLosses(plan, plans)
   for (const plan of plans) printFreezes(plan, plans)
-  for (const plan of plans) {
-    for (const [id, times] of Object.entries(plan.broken)) {
-      print(
-        `${paint.red('not safe')}  ${plan.max === undefined ? '' : `with ${plan.max} at once `}${id} broke in ${count(times, 'rollout')} of ${plan.rollouts}`,
-      )
-    }
-  }
+  for (const plan of plans) printBroken(plan)
   print()
   print(
     paint.dim(
@@ -40,24 +40,51 @@ export function printPlan(setting: Planned, plans: readonly Plan[]): void {
   )
 }
 
-/** Why no time would do for some groups. */
-function printIdle({ machines }: Topology): void {
-  const groups = new Set(machines.flatMap(({ group, strategy }) => (strategy === 'off' ? [nameOf(group)] : [])))
-  if (groups.size === 0) return
-  print()
-  print(
-    `With the strategy off a machine reboots only when somebody types locksmithctl reboot: ${[...groups].join(', ')}`,
-  )
+function whatHappens({ withoutUpdates }: Plan, topology: Topology): string {
+  const [some, all] = [takingPart(topology).length, topology.machines.length]
+  const machines = `${some < all ? `${some} of ` : ''}${count(all, 'machine')}`
+  return withoutUpdates
+    ? `No machine takes updates. Instead of a release, ${machines} ${some === 1 ? 'is' : 'are'} asked to reboot`
+    : `A release reaches ${machines}`
 }
 
-function printPictures(plans: readonly Plan[]): void {
+function printBroken({ max, rollouts, broken, losses, freezes }: Plan): void {
+  for (const [id, times] of Object.entries(broken)) {
+    const apart = [
+      ...losses.flatMap((loss) => (loss.broken?.includes(id) ? [`when ${loss.machine} never came back`] : [])),
+      ...freezes.flatMap((freeze) => (freeze.broken?.includes(id) ? [`with the blackout of ${freeze.dates}`] : [])),
+    ]
+    const ordinary = times > apart.length ? [`in ${count(times - apart.length, 'rollout')} of ${rollouts}`] : []
+    print(
+      `${paint.red('not safe')}  ${max === undefined ? '' : `with ${max} at once `}${id} broke ${[...ordinary, ...apart].join(', and ')}`,
+    )
+  }
+}
+
+/** Why no time would do for some groups. */
+function printIdle({ withoutUpdates }: Plan, { machines }: Topology): void {
+  const say = (why: string, isIdle: (machine: MachineSpec) => boolean): void => {
+    const groups = new Set(machines.filter(isIdle).map(({ group }) => nameOf(group)))
+    if (groups.size === 0) return
+    print()
+    print(`${why}: ${[...groups].join(', ')}`)
+  }
+  say(
+    'With the strategy off a machine reboots only when somebody types locksmithctl reboot',
+    ({ strategy }) => strategy === 'off',
+  )
+  if (!withoutUpdates) say('Without a channel a machine takes no updates', ({ channel }) => channel === undefined)
+}
+
+function printPictures(first: Plan, plans: readonly Plan[]): void {
+  const { done, start } = wordsOf(first)
   const untilMs = Math.max(...plans.map((plan) => plan.spanMs))
   if (untilMs === 0) return // no machine ever has it
   print()
   for (const plan of plans) {
     for (const group of plan.groups) print(`${titleOf(plan, group, plans)}  ${pictureOf(group, untilMs / plan.spanMs)}`)
   }
-  print(paint.dim(`${''.padEnd(TITLE)}  how many have it, from the publication until ${after(untilMs)} later`))
+  print(paint.dim(`${''.padEnd(TITLE)}  how many ${done}, from the ${start} until ${after(untilMs)} later`))
 }
 
 const atOnce = ({ max = 1 }: Plan): string => String(max)
@@ -137,32 +164,37 @@ const UNTIL_ENABLED = 'until somebody sets updatesEnabled again'
 
 function printFreezes(plan: Plan, plans: readonly Plan[]): void {
   if (plan.freezes.length > 0) print()
-  const when = plans.length > 1 ? `With ${atOnce(plan)} at once, published` : 'Published'
+  const { done, started } = wordsOf(plan)
+  const when = plans.length > 1 ? `With ${atOnce(plan)} at once, ${started.toLowerCase()}` : started
   for (const { dates, allMs } of plan.freezes) {
     const never = plan.cutMs === undefined ? 'never' : 'later than was simulated'
     print(
-      `${when} as the blackout of ${dates} begins: all have it ${allMs === Infinity ? never : `${after(allMs)} later`}`,
+      `${when} as the blackout of ${dates} begins: all ${done} ${allMs === Infinity ? never : `${after(allMs)} later`}`,
     )
   }
 }
 
 function printLosses(plan: Plan, plans: readonly Plan[]): void {
   const harmful = plan.losses.filter(
-    ({ stuck, waiting, losesStore, stops }) => stuck + waiting > 0 || losesStore || stops !== undefined,
+    ({ stuck, waiting, losesStore, stops, broken }) =>
+      stuck + waiting > 0 || losesStore || (stops ?? broken) !== undefined,
   )
   if (harmful.length === 0) return
   print()
   const when = plans.length > 1 ? `With ${atOnce(plan)} at once, if` : 'If'
   print(`${when} the first machine that reboots never comes back:`)
-  for (const { group, machine, others, stuck, waiting, losesStore, stops, remedy } of harmful) {
+  for (const { group, machine, others, stuck, waiting, losesStore, stops, broken, remedy } of harmful) {
     if (losesStore) {
       print(
         `  ${nameOf(group)}: ${machine} is gone, and the store's majority with it: in no group can a lock be taken or freed, until it is back or the store is restored`,
       )
     } else if (stuck > 0) {
       print(
-        `  ${nameOf(group)}: ${machine} is gone, and ${stuck} of ${count(others, 'other')} ${others === 1 ? 'stays' : 'stay'} on the old release, until somebody types: ${remedy}`,
+        `  ${nameOf(group)}: ${machine} is gone, and ${stuck} of ${count(others, 'other')} ${others === 1 ? 'stays' : 'stay'} ${wordsOf(plan).stays}, until somebody types: ${remedy}`,
       )
+    }
+    if (broken !== undefined) {
+      print(`  ${nameOf(group)}: ${machine} is gone, and others reboot all the same, which breaks ${broken.join(', ')}`)
     }
     if (stops !== undefined) {
       print(
@@ -171,7 +203,7 @@ function printLosses(plan: Plan, plans: readonly Plan[]): void {
     }
     if (waiting > 0) {
       print(
-        `  ${nameOf(group)}: ${count(waiting, 'machine')} that come after ${machine} stay on the old release, until it is back and runs the new one`,
+        `  ${nameOf(group)}: ${count(waiting, 'machine')} that ${waiting === 1 ? 'comes' : 'come'} after ${machine} ${waiting === 1 ? 'stays' : 'stay'} on the old release, until it is back and runs the new one`,
       )
     }
   }

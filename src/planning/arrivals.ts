@@ -10,7 +10,7 @@ import { PUBLISHED_AT_MS } from './rollout.ts'
 /** One rollout, as its machines saw it. */
 export interface Rollout {
   readonly arrivals: readonly Arrival[]
-  /** The promises that it broke: the policy is not safe. */
+  /** The promises that it broke, but for what only did not happen while a machine was gone: the policy is not safe. */
   readonly broken: readonly string[]
   /** Those that wait for something that is gone. */
   readonly stuck: readonly MachineId[]

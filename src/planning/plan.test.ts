@@ -2,6 +2,7 @@ import { expect, test } from '@jest/globals'
 import type { MachineSpec, Topology } from '../machine/topology.ts'
 import { REALISTIC_UPDATES } from '../machine/tuning.ts'
 import { cluster } from '../schedule/arbitrary.ts'
+import { parseSchedule } from '../schedule/codec.ts'
 import type { Limits } from '../schedule/own-policy.ts'
 import type { Policy } from '../updates/rollout/policy.ts'
 import { simWorld } from '../worlds/sim/sim-world.ts'
@@ -177,4 +178,69 @@ test('a policy that breaks a promise is told', () => {
   const longBoots = { ...REALISTIC_UPDATES, bootMs: 30 * 60_000 }
   expect(planned({ machines: members }, 1, longBoots).broken).toEqual({})
   expect(planned({ machines: members }, 3, longBoots).broken['etcd-quorum']).toBeGreaterThan(0)
+})
+
+const fileOf = (groups: object): Topology =>
+  parseSchedule(JSON.stringify({ seatrial: 'cluster', version: 1, groups: { etcd: 3, ...groups } })).topology
+
+test('a promise that breaks only once a machine is gone counts, and that others wait for it does not', () => {
+  const topology = fileOf({ app: { machines: 2 } })
+  const hasty = planned(topology, undefined, REALISTIC_UPDATES, { etcd: 2 })
+  expect(hasty.losses.map(({ broken }) => broken)).toEqual([['etcd-quorum'], undefined])
+  expect(hasty.broken).toEqual({ 'etcd-quorum': 1 })
+  expect(planned(topology).broken).toEqual({})
+})
+
+test('a promise that breaks anyway is not laid to a machine that is gone', () => {
+  const { broken, losses } = planned(fileOf({ etcd: 1, app: { machines: 2 } }))
+  expect([broken, losses.map((loss) => loss.broken)]).toEqual([{ 'etcd-quorum': 3 }, [undefined, undefined]])
+})
+
+test('those wait for a machine that is gone too who come after its followers', () => {
+  const [app, edge] = ['canary', 'app'].map((after) => ({ machines: 2, after }))
+  const { losses } = planned(fileOf({ canary: { machines: 1 }, app, edge }))
+  expect(losses.map(({ waiting }) => waiting)).toEqual([0, 4, 2, 0])
+})
+
+test('a machine that takes no updates is not held up by one that is gone', () => {
+  const machines = pool().machines.map((machine) =>
+    machine.id === 'm3' ? { ...machine, channel: undefined } : machine,
+  )
+  expect(planned({ machines }).losses).toMatchObject([{ others: 2, stuck: 1 }])
+})
+
+test('a plan says that it is of reboots where no machine takes updates', () => {
+  expect(planned(pool({ channel: undefined })).withoutUpdates).toBe(true)
+  expect(planned(pool())).not.toHaveProperty('withoutUpdates')
+})
+
+const shop = (...blackout: string[]) => ({ machines: 1, blackout })
+const SATURDAYS = { machines: 1, window: 'Sat 04:00 2h' }
+
+// 2026-12-20 is a Sunday
+test.each([
+  ['a group that is not under it goes on', { shop: shop('2026-12-20..2027-01-03'), batch: SATURDAYS }, [15]],
+  ['nor does it wait for a long one', { shop: shop('2026-12-20..2027-12-19'), batch: SATURDAYS }, [365]],
+  [
+    'it holds nobody who takes updates',
+    { shop: { ...shop('2026-12-20..2027-12-19'), channel: false }, batch: SATURDAYS },
+    [6],
+  ],
+  [
+    'a group comes after one that is under it',
+    { shop: shop('2026-12-20..2027-12-19'), batch: { ...SATURDAYS, after: 'shop' } },
+    [370],
+  ],
+  [
+    'a longer one begins on the same day',
+    { canary: shop('2026-12-20..2026-12-31'), app: { ...shop('2026-12-20..2026-12-22'), after: 'canary' } },
+    [12, 12],
+  ],
+  [
+    'the next begins before the window opens',
+    { shop: { ...SATURDAYS, ...shop('2026-12-20..2026-12-22', '2026-12-25..2027-01-10') } },
+    [27, 22],
+  ],
+])('the days that a release takes from the beginning of a blackout: %s', (_, groups, days) => {
+  expect(planned(fileOf(groups)).freezes.map(({ allMs }) => Math.floor(allMs / (24 * 3_600_000)))).toEqual(days)
 })

@@ -3,9 +3,9 @@
 
 import type { SetPolicy } from '../actions/set-policy.ts'
 import type { Setting } from '../machine/setting.ts'
-import { groupsOf, hasUpdates, membersOf, type Topology } from '../machine/topology.ts'
+import { groupsOf, hasUpdates, type MachineSpec, membersOf, type Topology } from '../machine/topology.ts'
 import { startingAt } from '../machine/window.ts'
-import { clockChanges, spanOfDates } from '../machine/window-dates.ts'
+import { clockChanges } from '../machine/window-dates.ts'
 import { timesOf } from '../machine/window-times.ts'
 import type { MachineId } from '../history/event.ts'
 import { RandomStream } from '../runtime/random.ts'
@@ -13,6 +13,7 @@ import type { Limits } from '../schedule/own-policy.ts'
 import type { Schedule, Step } from '../schedule/schedule.ts'
 import { CHANNEL_ORDER } from '../updates/rollout/catalogue.ts'
 import { type Policy, SEEDED_POLICY } from '../updates/rollout/policy.ts'
+import { frozenMs, type Shortened, shortened } from './blackouts.ts'
 
 const RELEASE = '1.1.0'
 
@@ -84,25 +85,25 @@ export interface RolloutOptions {
   readonly max?: number | undefined
   /** Loses the power for good as it reboots. */
   readonly lost?: MachineId | undefined
-  /** The release is published in these dates, on which machines do not reboot. Absent: in a week without such dates. */
+  /** The release is published as these dates begin, on which machines do not reboot. Absent: in a week without such dates. */
   readonly blackout?: string | undefined
 }
 
-/**
- * When a release is published to see how it goes with these dates: on the last of their days and of those that follow without a break.
- * Machines that wait do nothing new meanwhile, so the days before that, `skippedMs`, are only to be added.
- */
-export function lastDayOf(dates: string, { machines }: Topology): { readonly at: number; readonly skippedMs: number } {
-  const spans = machines
-    .filter(({ blackout = [] }) => blackout.includes(dates))
-    .map(({ blackout = [], timeZone = 'UTC' }) => {
-      const { from, to } = spanOfDates(dates, timeZone)
-      const all = blackout.map((each) => spanOfDates(each, timeZone)).toSorted((a, b) => a.from - b.from)
-      return { from, to: all.reduce((end, next) => (next.from <= end + 1 ? Math.max(end, next.to) : end), to) }
-    })
-  const begins = Math.min(...spans.map(({ from }) => from))
-  const at = Math.max(begins, Math.max(...spans.map(({ to }) => to)) + 1 - DAY_MS)
-  return { at, skippedMs: at - begins }
+/** The longest that a rollout is given where no blackout is in its way. */
+const takesMs = ({ topology, policies = [] }: Planned): number => longestMs(topology) + heldBackMs(topology, policies)
+
+/** When a release is published to see how it goes with these dates. */
+export const publishedIn = (dates: string, planned: Planned): Shortened =>
+  shortened(dates, planned.topology, takesMs(planned))
+
+/** Blackouts are waited out for so long: there is one such rollout for each, so that it may cost more than the many others. */
+const mostFrozenMs = (planned: Planned): number =>
+  Math.max(takesMs(planned) + 2 * WEEK_MS, Math.floor((5 * MOST_MACHINE_MS) / planned.topology.machines.length))
+
+/** Those that a rollout is for: the machines that take updates, or all where none does. */
+export function takingPart(topology: Topology): readonly MachineSpec[] {
+  const isForAll = !hasUpdates(topology)
+  return topology.machines.filter(({ spare, channel }) => !spare && (isForAll || channel !== undefined))
 }
 
 /** The schedule of one of many: each has a number. */
@@ -113,17 +114,17 @@ export function rolloutOf(planned: Planned, number: number, options: RolloutOpti
   const topology = blackout === undefined ? withoutBlackouts(setting.topology) : setting.topology
   const week = hasSeasons(topology) ? (number * WEEKS_APART) % WEEKS : 0
   const sinceMs = week * WEEK_MS + new RandomStream(number, 'planning').below(WEEK_MS)
+  const at = blackout === undefined ? undefined : publishedIn(blackout, planned).at
+  const usualMs = takesMs(planned)
+  const longest = usualMs + (at === undefined ? 0 : Math.min(frozenMs(topology, at, usualMs), mostFrozenMs(planned)))
   // machines that wait for a window are at rest, so that a storm is over; only what happens in one can lose a machine
-  const longest = longestMs(topology) + heldBackMs(topology, policies) + (blackout === undefined ? 0 : DAY_MS)
   const [stormMs, settleMs] = lost === undefined ? [DAY_MS, longest] : [longest, DAY_MS]
   const groups = membersOf(topology).length === 0 ? [] : groupsOf(topology)
   return {
     ...{ seatrial: 'schedule', version: 1, seed: number },
     ...{ ...setting, topology },
     startsAt:
-      blackout === undefined
-        ? (setting.startsAt ?? startingAt(SOME_WEEK + sinceMs))
-        : startingAt(lastDayOf(blackout, topology).at - PUBLISHED_AT_MS),
+      at === undefined ? (setting.startsAt ?? startingAt(SOME_WEEK + sinceMs)) : startingAt(at - PUBLISHED_AT_MS),
     tuning: { ...tuning, reconcileMs: RECONCILE_MS, stormMs: PUBLISHED_AT_MS + stormMs, settleMs },
     inTurn: true,
     steps: [

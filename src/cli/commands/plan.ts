@@ -105,7 +105,7 @@ async function settingOf(given: string | undefined, { members, workers, window, 
   }
   const { cluster, policies, others } =
     given === undefined ? withoutSteps(clusterWith(members, workers, window)) : await takenApart(given)
-  const { topology, tuning: own, limits } = cluster
+  const { topology, tuning: own, limits, startsAt } = cluster
   refuse(given ?? '', channelSlips(topology, CHANNEL_ORDER))
   const remarks = [
     ...remarksOn({ topology, limits }),
@@ -119,6 +119,8 @@ async function settingOf(given: string | undefined, { members, workers, window, 
   for (const remark of remarks) warn(`${paint.yellow('mind')}     ${remark}`)
   const settings = settingsAmong(others)
   if (settings) warn(`${paint.yellow('left out')} ${settings} among its steps: seatrial run goes by them`)
+  if (startsAt !== undefined)
+    warn(`${paint.yellow('left out')} startsAt: a plan is for a release at any time; seatrial run goes by it`)
   const realistic = hasUpdates(topology) ? REALISTIC_UPDATES : REALISTIC
   const paced = own ? pacedFor(own, realistic) : realistic
   const tuning = hasFleet(topology) ? fleetTimes(paced) : paced

@@ -1,0 +1,26 @@
+import { spawnSync } from 'node:child_process'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { afterAll, expect, test } from '@jest/globals'
+import { EXIT } from '../exit.ts'
+
+const MAIN = fileURLToPath(new URL('../main.ts', import.meta.url))
+
+const folder = mkdtempSync(join(tmpdir(), 'seatrial-plan-'))
+afterAll(() => rmSync(folder, { recursive: true }))
+
+// in a process of its own: the command sets a flag of V8, after which code that was compiled for other tests is refused
+test('a file’s startsAt is said to be left out, and a policy that does not bear a loss fails', () => {
+  const file = join(folder, 'cluster.json')
+  const groups = { etcd: { machines: 3, max: 2 } }
+  writeFileSync(file, JSON.stringify({ seatrial: 'cluster', version: 1, startsAt: '2026-03-28T03:00:00Z', groups }))
+  const { status, stdout, stderr } = spawnSync(process.execPath, [MAIN, 'plan', file, '--rollouts', '1'], {
+    encoding: 'utf8',
+    timeout: 60_000,
+  })
+  expect(stderr).toMatch(/left out.* startsAt: /)
+  expect(stdout).toMatch(/etcd-quorum broke when etcd-\d never came back/)
+  expect(status).toBe(EXIT.violated)
+}, 60_000)
