@@ -6,7 +6,7 @@ import { pathToFileURL } from 'node:url'
 import type { OwnPromises } from '../harness/judge.ts'
 import { addKinds, type OwnKinds } from '../schedule/own-kinds.ts'
 import { UsageError } from './exit.ts'
-import { checkedPromises } from './own-judges.ts'
+import { checkedPromises } from '../harness/own/promises.ts'
 
 export type Config = OwnPromises & OwnKinds
 

@@ -7,10 +7,8 @@ import { isPlatform, mistakeIn, NO_PLATFORM } from '../harness/own/platform.ts'
 import type { Platform } from '../machine/platform.ts'
 import { reference } from '../machine/reference.ts'
 import { UsageError } from './exit.ts'
-import { checkedPieces } from './own-pieces.ts'
+import { checkedPieces } from '../harness/own/pieces.ts'
 import { guardProcess } from './subject.ts'
-
-export { mistakeIn }
 
 export interface LoadedPlatform {
   readonly platform: Platform

@@ -2,8 +2,8 @@
 
 import { performance } from 'node:perf_hooks'
 import { inTurns } from '../cli/in-turns.ts'
-import { checkedPieces } from '../cli/own-pieces.ts'
-import { mistakeIn } from '../cli/platforms.ts'
+import { checkedPieces } from '../harness/own/pieces.ts'
+import { mistakeIn } from '../harness/own/platform.ts'
 import { guardedSim } from '../cli/subject.ts'
 import { hunt } from '../harness/hunt.ts'
 import { type HuntTally, Tally } from '../harness/hunt-tally.ts'

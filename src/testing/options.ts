@@ -1,6 +1,6 @@
 // What a test may say of its trial. What is misspelt, or would change nothing, is refused: the test would pass without it.
 
-import { checkedPromises, noSuchPromise } from '../cli/own-judges.ts'
+import { checkedPromises, noSuchPromise } from '../harness/own/promises.ts'
 import type { OwnPromises } from '../harness/judge.ts'
 import type { Platform } from '../machine/platform.ts'
 import { groupsOf, hasFleet, hasUpdates, type Topology } from '../machine/topology.ts'

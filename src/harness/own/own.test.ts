@@ -33,7 +33,6 @@ function whyUnsound({ judgement }: seatrial.Tried): string | undefined {
 
 test.each([
   [{ ...ENGINE_RULES, mayInstal: () => false }, 'updateEngine: there is no rule mayInstal, expected mayInstall'],
-  [{ ...ENGINE_RULES, foo: 1 }, 'there is no rule foo, expected one of verdict, target,'],
   [{ ...ENGINE_RULES, mayInstall: async () => await Promise.resolve(false) }, 'the rule mayInstall is async'],
   [{ ...ENGINE_RULES, resumes: () => false }, 'the rule resumes is a function that was not called, expected a boolean'],
   [{ mayInstall: () => false }, 'the rule verdict is undefined, expected a function'],
@@ -41,12 +40,10 @@ test.each([
   expect(() => seatrial.updateEngine({} as never, {} as never, rules as never)).toThrow(says)
 })
 
-test('an instance of a class may have fields beside its rules', () => {
-  class Counting {
-    readonly asked = 0
-  }
-  const rules = Object.assign(new Counting(), ENGINE_RULES)
+test('a program may keep fields of its own beside rules and options, as it could in the first release', () => {
+  const rules = { ...ENGINE_RULES, asked: 0 }
   expect(() => seatrial.updateEngine({} as never, {} as never, rules)).not.toThrow()
+  expect(() => hunt({ label: 'nightly' })).not.toThrow()
 })
 
 test('an update server with a rule that there is not crashes, and says why', () => {

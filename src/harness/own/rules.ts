@@ -30,9 +30,8 @@ function mistakeAmong(rules: object, known: object): string | undefined {
   const names = Object.keys(known)
   for (const name of Object.keys(rules).filter((each) => !names.includes(each))) {
     const meant = closestName(name, names)
-    // an instance of a class may keep what it likes in its fields
-    if (meant === undefined && fieldOf(rules.constructor, 'name') !== 'Object') continue
-    return `there is no rule ${name}, expected ${meant ?? `one of ${names.join(', ')}`}`
+    // only slips: rules may keep what they like beside them
+    if (meant !== undefined) return `there is no rule ${name}, expected ${meant}`
   }
   for (const name of names) {
     const [rule, type] = [fieldOf(rules, name), typeof fieldOf(known, name)]

@@ -48,10 +48,12 @@ const HUNT_TYPES = fields({
 
 function checked<Options extends OwnPromises>(options: Options, allowed: object): Options {
   if (Array.isArray(options)) throw new TypeError('the options are a list, expected { invariants: [ … ] }')
-  const known = Object.keys(allowed)
-  const strange = Object.keys(options).find((name) => !known.includes(name))
-  if (strange === undefined) return { ...options, ...checkedPromises(options) }
-  throw new RangeError(`there is no option ${strange}${suggestion(strange, known) || `, expected ${known.join(', ')}`}`)
+  // only slips: a program may keep what it likes beside its options
+  for (const name of Object.keys(options).filter((each) => !Object.hasOwn(allowed, each))) {
+    const meant = suggestion(name, Object.keys(allowed))
+    if (meant !== '') throw new RangeError(`there is no option ${name}${meant}`)
+  }
+  return { ...options, ...checkedPromises(options) }
 }
 
 function checkedPlatform(platform: Platform): Platform {

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals'
-import { reference } from '../machine/reference.ts'
-import { mistakeIn } from './platforms.ts'
+import { reference } from '../../machine/reference.ts'
+import { mistakeIn } from './platform.ts'
 
 const server = { image: 'x', port: 8080 }
 

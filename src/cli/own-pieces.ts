@@ -1,3 +1,0 @@
-// The check of what pieces return, which the commands share with the package's functions.
-
-export { checkedPieces } from '../harness/own/pieces.ts'
