@@ -17,17 +17,24 @@ export interface Shortened {
   readonly skippedMs: number
   /** From `at` until some machine's blackout begins or ends. */
   readonly steadyMs: number
+  /** Without the blackouts of machines that are done before these begin: the later release might meet them. */
+  readonly topology: Topology
 }
 
 /** @param takesMs the longest that a rollout takes without blackouts */
-export function shortened(dates: string, { machines }: Topology, takesMs: number): Shortened {
-  const under = machines.filter(({ blackout = [] }) => blackout.includes(dates))
+export function shortened(dates: string, { machines: all }: Topology, takesMs: number): Shortened {
+  const under = all.filter(({ blackout = [] }) => blackout.includes(dates))
   // in the last of their zones, so that none slips through
   const begins = Math.max(...under.map(({ timeZone = 'UTC' }) => spanOfDates(dates, timeZone).from))
+  const isSoonDone = (machine: MachineSpec): boolean =>
+    machine.after === undefined && spansOf([machine]).every(({ from, to }) => to < begins || from > begins + takesMs)
+  const machines = all.map((machine) => (isSoonDone(machine) ? withoutBlackouts(machine) : machine))
   const changes = Math.min(...machines.map((machine) => nextChange(spansOf([machine]), begins)))
   const skippedMs = Math.max(0, Math.floor((changes - begins - takesMs) / WEEK_MS)) * WEEK_MS
-  return { at: begins + skippedMs, skippedMs, steadyMs: changes - begins - skippedMs }
+  return { at: begins + skippedMs, skippedMs, steadyMs: changes - begins - skippedMs, topology: { machines } }
 }
+
+export const withoutBlackouts = ({ blackout: _, ...machine }: MachineSpec): MachineSpec => machine
 
 /** From the blackout's beginning until what the simulation saw `afterMs` after the publication. */
 export const inFull = ({ skippedMs, steadyMs }: Shortened, afterMs: number): number =>

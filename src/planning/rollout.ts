@@ -13,7 +13,7 @@ import type { Limits } from '../schedule/own-policy.ts'
 import type { Schedule, Step } from '../schedule/schedule.ts'
 import { CHANNEL_ORDER } from '../updates/rollout/catalogue.ts'
 import { type Policy, SEEDED_POLICY } from '../updates/rollout/policy.ts'
-import { frozenMs, type Shortened, shortened } from './blackouts.ts'
+import { frozenMs, type Shortened, shortened, withoutBlackouts } from './blackouts.ts'
 
 const RELEASE = '1.1.0'
 
@@ -111,10 +111,12 @@ export function rolloutOf(planned: Planned, number: number, options: RolloutOpti
   const { limits, policies = [], ...setting } = planned
   const { max, lost, blackout } = options
   const { tuning } = setting
-  const topology = blackout === undefined ? withoutBlackouts(setting.topology) : setting.topology
+  const { at, topology } =
+    blackout === undefined
+      ? { at: undefined, topology: { machines: setting.topology.machines.map(withoutBlackouts) } }
+      : publishedIn(blackout, planned)
   const week = hasSeasons(topology) ? (number * WEEKS_APART) % WEEKS : 0
   const sinceMs = week * WEEK_MS + new RandomStream(number, 'planning').below(WEEK_MS)
-  const at = blackout === undefined ? undefined : publishedIn(blackout, planned).at
   const usualMs = takesMs(planned)
   const longest = usualMs + (at === undefined ? 0 : Math.min(frozenMs(topology, at, usualMs), mostFrozenMs(planned)))
   // machines that wait for a window are at rest, so that a storm is over; only what happens in one can lose a machine
@@ -139,10 +141,6 @@ export function rolloutOf(planned: Planned, number: number, options: RolloutOpti
     ],
   }
 }
-
-const withoutBlackouts = ({ machines }: Topology): Topology => ({
-  machines: machines.map(({ blackout: _, ...machine }) => machine),
-})
 
 /** To every channel that somebody follows; without updates an operator asks all machines to reboot. */
 function published(topology: Topology, policies: readonly SetPolicy[]): readonly Step[] {
