@@ -1,8 +1,8 @@
 // How the image of a service is built.
 
 import { type Context, pathOf } from './context.ts'
-import { Field } from './field.ts'
-import { inLongForm } from './forms.ts'
+import type { Field } from './field.ts'
+import { hostsOf } from './networks.ts'
 import type { Build } from './project.ts'
 import { labelsOf, valuesOf } from './variables.ts'
 
@@ -33,13 +33,6 @@ export function buildOf(field: Field | undefined, context: Context): Build | und
 }
 
 const PLAIN = { dockerfile: 'Dockerfile', args: {}, labels: {}, extraHosts: [], noCache: false }
-
-function hostsOf(field: Field | undefined): readonly string[] {
-  const hosts = field && new Field(field.name, inLongForm(field.tree, 'extra_hosts'))
-  return (hosts?.entries() ?? []).flatMap(([name, addresses]) =>
-    addresses.texts().map((address) => `${name}:${address}`),
-  )
-}
 
 function folderOf(field: Field, context: Context): string {
   const text = field.text('a folder')

@@ -48,3 +48,9 @@ function namedIn(networks: Field | undefined): readonly (readonly [string, Field
     networks?.kind === 'mapping' ? networks.entries() : (networks?.texts() ?? []).map((key) => [key] as const)
   return named.length > 0 ? named : [[DEFAULT_NETWORK]]
 }
+
+/** The `extra_hosts` of a service or of its build, each as `name:address`. */
+export const hostsOf = (field: Field | undefined): readonly string[] =>
+  field?.kind === 'mapping'
+    ? field.entries().flatMap(([name, inner]) => inner.texts().map((address) => `${name}:${address}`))
+    : (field?.texts() ?? []).map((text) => text.replace(/^([^:=]+)[:=]\[?([^\]]*)\]?$/, '$1:$2'))

@@ -9,7 +9,7 @@ import { innerFilesOf } from './inner-files.ts'
 import { noteLeftOut } from './left-out.ts'
 import { linksOf } from './links.ts'
 import { mountsOf } from './mounts.ts'
-import { attachmentOf } from './networks.ts'
+import { attachmentOf, hostsOf } from './networks.ts'
 import { portsOf } from './ports.ts'
 import type { Dependency, Restart, Service, Ulimit } from './project.ts'
 import { securityOf } from './security.ts'
@@ -152,11 +152,6 @@ function restartOf(field: Field): Restart {
       return (written ?? field).fail('no, always, on-failure or unless-stopped')
   }
 }
-
-const hostsOf = (field: Field | undefined): readonly string[] =>
-  field?.kind === 'mapping'
-    ? field.entries().flatMap(([name, inner]) => inner.texts().map((address) => `${name}:${address}`))
-    : (field?.texts() ?? []).map((text) => text.replace(/^([^:=]+)[:=]\[?([^\]]*)\]?$/, '$1:$2'))
 
 const ulimitsOf = (field: Field | undefined): readonly Ulimit[] =>
   (field?.entries() ?? []).map(([name, inner]) => {
