@@ -23,6 +23,10 @@ export const isProgram = (value: unknown): boolean =>
 export const isOperation = (value: unknown): boolean =>
   typeof fieldOf(value, 'kind') === 'string' && typeof fieldOf(value, Symbol.iterator) === 'function'
 
+/** What `yield*` takes: a program or an operation. */
+export const isAwaitable = (value: unknown): boolean =>
+  typeof value === 'object' && fieldOf(value, Symbol.iterator) !== undefined
+
 const LONGEST = 60
 
 /** In a few words, whatever it holds. */

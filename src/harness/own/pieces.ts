@@ -7,6 +7,7 @@ import {
   fields,
   FUNCTION,
   is,
+  isAwaitable,
   isProgram,
   NUMBER,
   oneOf,
@@ -17,7 +18,7 @@ import {
 const EXPECTED = 'a program: the piece is a generator, written with a star'
 const PROGRAM = is(EXPECTED, isProgram)
 /** Of a piece that is only waited for by `yield*`, as an operation is too. */
-const AWAITED = is(EXPECTED, (value) => typeof value === 'object' && fieldOf(value, Symbol.iterator) !== undefined)
+const AWAITED = is(EXPECTED, isAwaitable)
 
 const SLOT = fields({ slot: oneOf('a', 'b') }, "{ kind: 'boot', slot, table, write } or { kind: 'none' }")
 const ATTRIBUTES = fields({ priority: NUMBER, tries: NUMBER })

@@ -5,14 +5,21 @@ import type { Answered } from '../../actions/action.ts'
 import type { Applied, Observation } from '../../faults/fault.ts'
 import type { ConductorFact } from '../../history/event.ts'
 import { type Program, record } from '../../runtime/operation.ts'
-import { fieldOf, fields, FUNCTION, is, oneOf, returnedWrong, type Shape, TEXT } from '../../runtime/shapes.ts'
+import {
+  fieldOf,
+  fields,
+  FUNCTION,
+  is,
+  isAwaitable,
+  oneOf,
+  returnedWrong,
+  type Shape,
+  TEXT,
+} from '../../runtime/shapes.ts'
 import { threw } from './failures.ts'
 
 /** An operation will do too: it is only waited for by `yield*`. */
-const PROGRAM = is(
-  'a program: it is a generator, written with a star',
-  (value) => typeof value === 'object' && fieldOf(value, Symbol.iterator) !== undefined,
-)
+const PROGRAM = is('a program: it is a generator, written with a star', isAwaitable)
 /** Its parts are looked at when they are called: a fault that lasts for good is never mended. */
 const IN_FORCE = fields({}, '{ begun, mend, ended }, or a text that says why it cannot be done')
 const APPLIED: Shape = (value) => (typeof value === 'string' ? undefined : IN_FORCE(value))
