@@ -25,7 +25,7 @@ export interface RunnerBench {
   close(): void
 }
 
-/** Long enough to tell an order by on a busy host, in milliseconds. */
+/** What the lengths of the contract are counted in, in milliseconds. */
 export const TICK = 20
 
 export class Bench {
