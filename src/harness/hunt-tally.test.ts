@@ -31,6 +31,7 @@ test('of the undecided runs the shortest is kept with its reason, however the ru
   const [short, asShort] = [running(2, '/bin/false'), running(3, '/bin/false')]
   const all = tallyOf(held, long, asShort, short)
   expect(all.undecided).toBe(3)
+  expect(all.open).toMatchObject({ 'steady-state': 3 })
   expect(all.shortestUndecided).toEqual({
     schedule: short.schedule,
     invariant: 'steady-state',

@@ -31,6 +31,8 @@ export interface HuntTally {
   readonly waiting: number
   /** Of the others. Absent: there is none. */
   readonly shortestUndecided?: Undecided
+  /** In how many of those others each promise was undecided. Absent: there is none. */
+  readonly open?: Readonly<Record<string, number>>
   /** For each promise that held, on how many cases it was judged, in all runs together. */
   readonly judged: Readonly<Record<string, number>>
   /** In how many runs each promise was broken. Absent: none was. */
@@ -50,6 +52,7 @@ export class Tally {
   #undecided = 0
   #waiting = 0
   #shortestUndecided: Undecided | undefined
+  readonly #open: Record<string, number> = {}
   readonly #judged: Record<string, number> = {}
   readonly #broken: Record<string, number> = {}
   readonly #goals: Record<string, number> = {}
@@ -66,7 +69,8 @@ export class Tally {
     if (judgement.verdict === 'undecided' && !onlyUntried(judgement)) {
       this.#undecided++
       const open = openBesideWaits(judgement)
-      if (open) this.#shortestUndecided = shortestOf([this.#shortestUndecided, { schedule, ...open }])
+      if (open[0]) this.#shortestUndecided = shortestOf([this.#shortestUndecided, { schedule, ...open[0] }])
+      for (const { invariant } of open) this.#open[invariant] = (this.#open[invariant] ?? 0) + 1
     }
     if (onlyWaits(judgement)) this.#waiting++
     for (const { id, verdict } of judgement.invariants) {
@@ -91,7 +95,7 @@ export class Tally {
       waiting: this.#waiting,
       ...(this.#shortestUndecided && { shortestUndecided: this.#shortestUndecided }),
       judged: { ...this.#judged },
-      ...ifAny({ ...this.#broken }),
+      ...ifAny({ ...this.#broken }, { ...this.#open }),
       goals: { ...this.#goals },
       steps: { ...this.#steps },
       ...(this.#pairs && { pairs: this.#pairs.all }),
@@ -99,9 +103,12 @@ export class Tally {
   }
 }
 
-const ifAny = (broken: Readonly<Record<string, number>>) => Object.keys(broken).length > 0 && { broken }
+const ifAny = (broken: Readonly<Record<string, number>>, open: Readonly<Record<string, number>>) => ({
+  ...(Object.keys(broken).length > 0 && { broken }),
+  ...(Object.keys(open).length > 0 && { open }),
+})
 
-const COUNTS = ['judged', 'broken', 'goals', 'steps'] as const
+const COUNTS = ['judged', 'broken', 'open', 'goals', 'steps'] as const
 
 /** What several have seen together, `ms` after they began. */
 export function together(tallies: Iterable<HuntTally>, ms: number): HuntTally {
@@ -109,6 +116,7 @@ export function together(tallies: Iterable<HuntTally>, ms: number): HuntTally {
   const counts: Record<(typeof COUNTS)[number], Record<string, number>> = {
     judged: {},
     broken: {},
+    open: {},
     goals: {},
     steps: {},
   }
@@ -125,11 +133,11 @@ export function together(tallies: Iterable<HuntTally>, ms: number): HuntTally {
       for (const [id, times] of Object.entries(tally[kind] ?? {})) counts[kind][id] = (counts[kind][id] ?? 0) + times
     }
   }
-  const { broken, ...others } = counts
+  const { broken, open, ...others } = counts
   return {
     ...sum,
     ...others,
-    ...ifAny(broken),
+    ...ifAny(broken, open),
     ms,
     ...(covered && { covered }),
     ...(shortestUndecided && { shortestUndecided }),

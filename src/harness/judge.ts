@@ -81,20 +81,18 @@ function worst(verdicts: readonly InvariantVerdict[]): 'holds' | 'violated' | 'u
   return kinds.includes('violated') ? 'violated' : kinds.every((kind) => kind === 'holds') ? 'holds' : 'undecided'
 }
 
-/** The first promise that is undecided for another reason than machines that still wait to reboot. */
-export function openBesideWaits({
+/** The promises that are undecided for another reason than machines that still wait to reboot. */
+export const openBesideWaits = ({
   invariants: judged,
   waits,
-}: Judgement): { readonly invariant: string; readonly why: string } | undefined {
-  for (const { id, verdict } of judged) {
-    if (verdict.kind === 'undecided' && verdict.why !== stillOpen(waits)) return { invariant: id, why: verdict.why }
-  }
-  return undefined
-}
+}: Judgement): readonly { readonly invariant: string; readonly why: string }[] =>
+  judged.flatMap(({ id, verdict }) =>
+    verdict.kind === 'undecided' && verdict.why !== stillOpen(waits) ? [{ invariant: id, why: verdict.why }] : [],
+  )
 
 /** Undecided only because machines still wait to reboot, for their lock or their window. */
 export const onlyWaits = (judgement: Judgement): boolean =>
-  judgement.verdict === 'undecided' && openBesideWaits(judgement) === undefined
+  judgement.verdict === 'undecided' && openBesideWaits(judgement).length === 0
 
 /** Undecided only because none of its steps took effect. A hunt draws some schedules like that, and goes on. */
 export const onlyUntried = ({ verdict, invariants: judged }: Judgement): boolean =>

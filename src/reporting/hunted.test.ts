@@ -67,6 +67,24 @@ test('a promise that had cases, and was decided in none, leaves the whole hunt u
   expect([verdict(1, 0), verdict(1, 1), verdict(2, 0)]).toEqual(['undecided', 'holds', 'holds'])
 })
 
+test('that goes for each promise, also one that the shortest undecided schedule is not about, and beside another hunt', () => {
+  const [first, second] = held.judgement.invariants.map(({ id }) => id)
+  const shortestUndecided = { schedule: held.schedule, invariant: first!, why: 'it cannot tell' }
+  const seen = { shortestUndecided, open: { [first!]: 1, [second!]: 2 }, judged: { [first!]: 5, [second!]: 0 } }
+  const parts = [1, 2].map((index) => {
+    const { hunt, runs } = hunted([share({ options: '--platform mine', of: 2, done: [index] })], [held])
+    return { runs, hunt: { ...hunt, ...seen } }
+  })
+  const other = hunted([share({ of: 1, done: [1] })], [held])
+  const judging = { ...other, hunt: { ...other.hunt, judged: { [second!]: 1 } } }
+  for (const hunts of [parts, [...parts, judging]]) {
+    const open = resultOfHunt(joinHunts(hunts))?.judgement.invariants.filter(({ verdict }) => verdict.kind !== 'holds')
+    expect(open).toMatchObject([
+      { id: second, verdict: { why: 'no schedule of the hunt decided it, and 4 left it open' } },
+    ])
+  }
+})
+
 test('shards make one hunt: sums, and each bug once by its smallest schedule, the one that matters most first', () => {
   const all = joinHunts(shards)
   expect(all.hunt).toMatchObject({

@@ -2,7 +2,7 @@
 // whoever gathers them may be a command, a worker or a test.
 
 import { shortestOf } from '../schedule/shortest.ts'
-import { leftOpen, NEVER_JUDGED } from './left-open.ts'
+import { leftOpen, NEVER_DECIDED, NEVER_JUDGED } from './left-open.ts'
 import type { Find, HuntShare, HuntSummary, RunResult } from './result.ts'
 import { joinShares, missingOf } from './shares.ts'
 import { foremost } from './violations.ts'
@@ -39,6 +39,7 @@ export function joinHunts(hunts: readonly Hunted[], lost: readonly string[] = []
     return (hunt.missing ?? []).filter((what) => !ofShares.includes(what))
   })
   const broken = counts(counted.map(({ hunt }) => hunt.broken ?? {}))
+  const open = counts(counted.map(({ hunt }) => hunt.open ?? {}))
   const shortestUndecided = shortestOf(counted.map(({ hunt }) => hunt.shortestUndecided))
   const missing = [...new Set([...lost, ...lostBefore, ...counted.flatMap(failuresIn), ...missingOf(shares)])]
   return {
@@ -54,6 +55,7 @@ export function joinHunts(hunts: readonly Hunted[], lost: readonly string[] = []
       undecided: sum((hunt) => hunt.undecided),
       waiting: sum((hunt) => hunt.waiting ?? 0),
       ...(shortestUndecided && { shortestUndecided }),
+      ...(Object.keys(open).length > 0 && { open }),
       judged: counts(counted.map(({ hunt }) => hunt.judged ?? {})),
       ...(Object.keys(broken).length > 0 && { broken }),
       finds: findsOf(runs),
@@ -125,16 +127,24 @@ export function resultOfHunt({ hunt, runs: [shown] }: Hunted): RunResult | undef
  */
 function ifNeverJudged(
   judgement: RunResult['judgement'],
-  { shares = [], judged = {}, shortestUndecided: open }: Pick<HuntSummary, 'shares' | 'judged' | 'shortestUndecided'>,
+  {
+    shares = [],
+    judged = {},
+    open = {},
+    shortestUndecided: one,
+  }: Pick<HuntSummary, 'shares' | 'judged' | 'open' | 'shortestUndecided'>,
 ): RunResult['judgement'] {
   const sought = shares.flatMap(({ options, of, done }) =>
     done.length === of ? (/--invariant (\S+)/.exec(options)?.[1] ?? []) : [],
   )
   const never = sought.filter((id) => (judged[id] ?? 0) === 0)
   const isWhole = shares.length > 0 && shares.every(({ of, done }) => done.length === of)
-  return open && isWhole && judged[open.invariant] === 0
-    ? leftOpen(judgement, [open.invariant], `no schedule of the hunt decided it: ${open.why}`)
-    : leftOpen(judgement, never, NEVER_JUDGED)
+  // what an older version stored tells only of the promise that the shortest left open
+  const undecided = [...Object.keys(open), ...(one ? [one.invariant] : [])].filter((id) => judged[id] === 0)
+  if (!isWhole || undecided.length === 0) return leftOpen(judgement, never, NEVER_JUDGED)
+  return leftOpen(judgement, undecided, (id) =>
+    id === one?.invariant ? `${NEVER_DECIDED}: ${one.why}` : `${NEVER_DECIDED}, and ${open[id]} left it open`,
+  )
 }
 
 /** The run alone, as it was before `resultOfHunt`. */
@@ -178,7 +188,10 @@ function standingFor(hunts: readonly Hunted[], joined: readonly HuntShare[]): re
     const options = new Set(same.flatMap(({ hunt }) => hunt.shares ?? []).map((share) => share.options))
     const shares = joined.filter((share) => options.has(share.options))
     const judged = counts(same.map(({ hunt }) => hunt.judged ?? {}))
-    return run ? [{ ...run, judgement: ifNeverJudged(run.judgement, { shares, judged }) }] : []
+    const open = counts(same.map(({ hunt }) => hunt.open ?? {}))
+    const shortestUndecided = shortestOf(same.map(({ hunt }) => hunt.shortestUndecided))
+    const seen = { shares, judged, open, ...(shortestUndecided && { shortestUndecided }) }
+    return run ? [{ ...run, judgement: ifNeverJudged(run.judgement, seen) }] : []
   })
   const place = ({ judgement }: RunResult): number => WORST_FIRST.indexOf(judgement.verdict)
   return best.toSorted((one, other) => place(one) - place(other) || byWorth(one, other)).slice(0, 1)

@@ -3,11 +3,18 @@
 import type { Judgement } from '../invariants/verdict.ts'
 
 export const NEVER_JUDGED = 'no schedule of the hunt put it to the test'
+export const NEVER_DECIDED = 'no schedule of the hunt decided it'
 
 /** The same judgement, but undecided by these promises where it held. */
-export function leftOpen(judgement: Judgement, ids: readonly string[], why: string): Judgement {
+export function leftOpen(
+  judgement: Judgement,
+  ids: readonly string[],
+  why: string | ((id: string) => string),
+): Judgement {
   if (judgement.verdict !== 'holds' || ids.length === 0) return judgement
-  const verdict = { kind: 'undecided', why } as const
-  const invariants = judgement.invariants.map((each) => (ids.includes(each.id) ? { ...each, verdict } : each))
+  const verdictOf = (id: string) => ({ kind: 'undecided', why: typeof why === 'string' ? why : why(id) }) as const
+  const invariants = judgement.invariants.map((each) =>
+    ids.includes(each.id) ? { ...each, verdict: verdictOf(each.id) } : each,
+  )
   return { ...judgement, verdict: 'undecided', invariants }
 }

@@ -82,6 +82,7 @@ const hunt = z.object({
   undecided: z.number(),
   waiting: z.number().exactOptional(),
   shortestUndecided: z.object({ schedule: scheduleSchema, invariant: z.string(), why: z.string() }).exactOptional(),
+  open: counts.exactOptional(),
   judged: counts.exactOptional(),
   broken: counts.exactOptional(),
   finds: z.array(find).exactOptional(),

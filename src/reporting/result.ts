@@ -78,6 +78,8 @@ export interface HuntSummary {
   readonly waiting?: number
   /** Of the others, with a promise that it left undecided. Absent: there is none, or an older version hunted. */
   readonly shortestUndecided?: { readonly schedule: Schedule; readonly invariant: string; readonly why: string }
+  /** In how many of those others each promise was undecided. Absent: there is none, or an older version hunted. */
+  readonly open?: Readonly<Record<string, number>>
   /** For each promise, on how many cases it was judged in all runs together. Absent where an older version hunted. */
   readonly judged?: Readonly<Record<string, number>>
   /** In how many runs each promise was broken, also those that `--invariant` did not look for. Absent: none was, or nobody counted. */
