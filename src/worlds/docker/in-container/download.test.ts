@@ -1,12 +1,18 @@
-import { readFileSync, writeFileSync } from 'node:fs'
-import type { RequestListener } from 'node:http'
+import { readFileSync, statSync, writeFileSync } from 'node:fs'
+import type { RequestListener, ServerResponse } from 'node:http'
 import { join } from 'node:path'
-import { describe, expect, test } from '@jest/globals'
+import { setImmediate } from 'node:timers/promises'
+import { afterEach, beforeEach, describe, expect, jest, test } from '@jest/globals'
 import { PayloadFiles } from '../updates/payload-files.ts'
 import { download } from './download.ts'
 import { serving, temporary } from './disk-fixture.ts'
 
 const BYTES = Buffer.from(Uint8Array.from({ length: 100_000 }, (_, i) => i % 251))
+const WITHIN_MS = 300
+
+// The time without a byte passes only where a test says so: a host that stands still ends no download.
+beforeEach(() => void jest.useFakeTimers({ doNotFake: ['nextTick', 'queueMicrotask', 'setImmediate'] }))
+afterEach(() => void jest.useRealTimers())
 
 async function bench(listener?: RequestListener, mayPut = false) {
   const stack = new AsyncDisposableStack()
@@ -23,10 +29,17 @@ async function bench(listener?: RequestListener, mayPut = false) {
   )
   const path = join(folder.path, 'got', 'payload')
   const url = `${server.url}/payloads/2.0.0.tgz`
-  const fetched = (size = BYTES.length, signal = AbortSignal.timeout(10_000)) =>
-    download(path, { url, size, withinMs: 300, signal })
+  const fetched = (size = BYTES.length, signal = new AbortController().signal) =>
+    download(path, { url, size, withinMs: WITHIN_MS, signal })
   const got = (): Buffer => readFileSync(path)
-  return { files, server, asked, fetched, got, path, [Symbol.asyncDispose]: () => stack.disposeAsync() }
+  /** Until so many bytes are on the disk, or the download is over. */
+  const has = async (bytes: number, fetching: Promise<unknown>): Promise<void> => {
+    const over = fetching.then(() => true)
+    while ((statSync(path, { throwIfNoEntry: false })?.size ?? 0) < bytes) {
+      if (await Promise.race([over, setImmediate(false)])) return
+    }
+  }
+  return { files, server, asked, fetched, got, has, path, [Symbol.asyncDispose]: () => stack.disposeAsync() }
 }
 
 describe('a download', () => {
@@ -60,24 +73,36 @@ describe('a download', () => {
   })
 
   test('that nothing comes of, or that is torn, or given up, keeps what has come', async () => {
-    await using stalls = await bench((_, response) => void response.write(BYTES.subarray(0, 1000)))
-    expect(await stalls.fetched()).toEqual({ received: 1000, code: 9 })
-    await using torn = await bench((_, response) => {
-      response.writeHead(200, { 'content-length': BYTES.length })
-      response.write(BYTES.subarray(0, 1000), () => setTimeout(() => response.destroy(), 20))
-    })
-    expect(await torn.fetched()).toEqual({ received: 1000, code: 9 })
-    await using left = await bench((_, response) => void response.write(BYTES.subarray(0, 1000)))
-    expect(await left.fetched(BYTES.length, AbortSignal.timeout(100))).toMatchObject({ code: 9 })
+    const giveUp = new AbortController()
+    const ends = [
+      () => jest.advanceTimersByTime(WITHIN_MS),
+      (response: ServerResponse) => response.destroy(),
+      () => giveUp.abort(),
+    ]
+    for (const end of ends) {
+      const asked = Promise.withResolvers<ServerResponse>()
+      await using bench_ = await bench((_, response) => asked.resolve(response))
+      const fetched = bench_.fetched(BYTES.length, giveUp.signal)
+      const response = await asked.promise
+      response.writeHead(200, { 'content-length': BYTES.length }).write(BYTES.subarray(0, 1000))
+      await bench_.has(1000, fetched)
+      end(response)
+      expect(await fetched).toEqual({ received: 1000, code: 9 })
+    }
   })
 
   test('that comes slowly is waited for', async () => {
-    await using slow = await bench((_, response) => {
-      response.writeHead(200, { 'content-length': 10 })
-      let n = 0
-      const drip = setInterval(() => (++n < 10 ? response.write('x') : (clearInterval(drip), response.end('x'))), 50)
-    })
-    expect(await slow.fetched(10)).toEqual({ received: 10, code: 0 }) // half a second, and 300 ms without a byte end it
+    const asked = Promise.withResolvers<ServerResponse>()
+    await using slow = await bench((_, response) => asked.resolve(response))
+    const fetched = slow.fetched(10)
+    const response = (await asked.promise).writeHead(200, { 'content-length': 10 })
+    for (let bytes = 1; bytes <= 10; bytes++) {
+      jest.advanceTimersByTime(WITHIN_MS - 1)
+      response.write('x')
+      await slow.has(bytes, fetched)
+    }
+    response.end()
+    expect(await fetched).toEqual({ received: 10, code: 0 })
   })
 
   test.each([302, 404, 503])('is refused with HTTP status %i, and leaves no file', async (status) => {
@@ -88,7 +113,7 @@ describe('a download', () => {
 
   test('from nowhere is a transfer that failed', async () => {
     await using bench_ = await bench()
-    const asked = { size: 10, withinMs: 300, signal: AbortSignal.timeout(5_000) }
+    const asked = { size: 10, withinMs: WITHIN_MS, signal: new AbortController().signal }
     for (const url of ['http://127.0.0.1:1/x', 'not a url', 'ftp://127.0.0.1/x']) {
       expect(await download(bench_.path, { ...asked, url })).toEqual({ received: 0, code: 9 })
     }
