@@ -10,7 +10,7 @@ import { LOCKSMITHD_STRATEGIES, variable, WINDOW_KEYS } from './locksmithd.ts'
 import { NEVER, windowOfLocksmithd } from './locksmithd-remarks.ts'
 import type { Remark } from './remark.ts'
 import { type ReadConf, readUpdateConf } from './update-conf.ts'
-import { isForLocksmithd, isForUpdateEngine, updateConfRemarks } from './update-conf-remarks.ts'
+import { isChannelName, isForLocksmithd, isForUpdateEngine, updateConfRemarks } from './update-conf-remarks.ts'
 import type { Written } from './written.ts'
 
 const DAEMONS = ['update_engine', 'locksmithd'] as const
@@ -73,7 +73,7 @@ function updates({ conf: { group, server }, lines }: ReadConf): string {
   if (!isServer(server))
     return `none: it asks nobody, since SERVER is ${JSON.stringify(set?.updateEngine?.value ?? '')}`
   const where = server === DEFAULT_SERVER ? "Flatcar's server" : server
-  if (!/^[\w.{}-]+$/.test(group)) return `none: there is no channel ${JSON.stringify(group)} at ${where}`
+  if (!isChannelName(group)) return `none: there is no channel ${JSON.stringify(group)} at ${where}`
   const isSet = lines.some(({ updateEngine }) => updateEngine?.key === 'GROUP')
   return `from ${isSet ? group : `the channel of its image, or else ${DEFAULT_GROUP},`} at ${where}`
 }

@@ -4,6 +4,7 @@ import type { ConfFile } from '../../updates/engine/update-conf-text.ts'
 import { closestName } from '../../runtime/meant.ts'
 import { type Checked, inOrder } from './checked.ts'
 import type { Remark } from './remark.ts'
+import { timeMeant } from './values-meant.ts'
 import { NO_START, readZincati, type ZincatiConf, zincatiOrder, type ZincatiSetting } from './zincati.ts'
 import { zoneFile } from './zone-file.ts'
 
@@ -153,7 +154,11 @@ function windowRemarks({ file, value: { members, line: at } }: ZincatiSetting): 
   const [, hour, minute] = /^\+?(\d+):\+?(\d+)$/.exec(start?.text ?? '') ?? []
   if (start?.kind === 'string' && (hour === undefined || Number(hour) > 23 || Number(minute) > 59)) {
     found.push(
-      refuse(start.line, `has "${start.text}", which is no time of day as hh:mm`, 'write start_time = "04:00"'),
+      refuse(
+        start.line,
+        `has "${start.text}", which is no time of day as hh:mm`,
+        `write start_time = "${timeMeant(start.text) ?? 'hh:mm'}"`,
+      ),
     )
   }
   const minutes = Number(length?.text)
@@ -162,7 +167,7 @@ function windowRemarks({ file, value: { members, line: at } }: ZincatiSetting): 
       refuse(
         length.line ?? at,
         `has a window of ${length.text} minutes, expected 1 to 10080, which is a week`,
-        'write length_minutes = 60',
+        `write length_minutes = ${minutes > 0 ? 10_080 : 60}`,
       ),
     )
   }

@@ -71,6 +71,73 @@ describe('update.conf', () => {
     ['[Service]', /^1 is not KEY=value: a section belongs in a unit file/],
   ])('%j is told', (text, says) => expect(faults('update.conf', text)).toEqual(one(says)))
 
+  test.each([
+    ['GROUP=stable REBOOT_STRATEGY=off', /^1 has REBOOT_STRATEGY in the value of GROUP.* → .*a line of its own/],
+    ['GROUP="beta" SERVER="disabled"', /^1 has SERVER in the value of GROUP/],
+    ['LOCKSMITHD_GROUP=web REBOOT_STRATEGY=off', /^1 has REBOOT_STRATEGY in the value of LOCKSMITHD_GROUP/],
+    ['GROUP=our beta', /^1 sets GROUP to "our beta", which is no name of a channel/],
+    ['GROUP==beta', /^1 sets GROUP to "=beta".* → write GROUP=beta$/],
+    ['GROUP=${channel}', /^1 .*no name of a channel/],
+  ])('%j is no value', (text, says) => expect(faults('update.conf', text)).toEqual(one(says)))
+
+  test.each(['canary', 'lts-2024', 'prod/eu'])('a server may have the channel %s', (name) =>
+    expect(check('update.conf', `GROUP=${name}`)).toMatchObject({
+      remarks: [],
+      outcome: [{ says: expect.stringContaining(`from ${name} `) }, {}],
+    }),
+  )
+
+  const remedies = (text: string) =>
+    check('update.conf', text)
+      .remarks.filter(isFault)
+      .map(({ remedy }) => remedy)
+  const window = (start: string, length: string) => `REBOOT_WINDOW_START="${start}"\nREBOOT_WINDOW_LENGTH="${length}"`
+
+  test.each([
+    ['Sunday 23:00', '"Sun 23:00"'],
+    ['23:15 on tues', '"Tue 23:15"'],
+    ['Thu 4:00pm', '"Thu 16:00"'],
+    ['12:30am', '00:30'],
+    ['Sat 11 PM', '"Sat 23:00"'],
+    ['2.30', '02:30'],
+    ['0230', '02:30'],
+    ['02:00 CET', "02:00, which is in the machine's own time zone: link /etc/localtime to that of CET"],
+    ['Sat,Sun 02:00', '02:00 for each day, or "Sat 02:00" for one day of the week'],
+    ['Fri 25:00', '"Fri HH:MM", from 00:00 to 23:59'],
+  ])('the remedy for the start %j keeps what was meant', (start, meant) =>
+    expect(remedies(window(start, '1h'))).toEqual([`write REBOOT_WINDOW_START=${meant}`]),
+  )
+
+  test.each([
+    ['4:00', '1d', '23h59m'],
+    ['Sat 4:00', '1d', '24h'],
+    ['Sat 4:00', '2 days', '48h'],
+    ['Sat 4:00', '36 hours', '36h'],
+    ['Sat 4:00', '1w', '167h59m'],
+    ['4:00', '2h30', '2h30m'],
+    ['4:00', '1 hour, 15 mins', '1h15m'],
+    ['4:00', 'PT3H', '3h'],
+    ['4:00', '7200', '7200s'],
+    ['4:00', '-2h', '2h'],
+  ])('the remedy for a window from %s of %j is %s', (start, length, meant) => {
+    expect(remedies(window(start, length))).toEqual([`write REBOOT_WINDOW_LENGTH=${meant}`])
+    expect(remedies(window(start, meant))).toEqual([])
+  })
+
+  test('a day that is written out is blamed, and neither its time nor the length', () =>
+    expect(faults('update.conf', window('Sunday 23:00', '30h'))).toEqual(one(/^1 has no usable start.*day of week/)))
+
+  test.each([
+    ['10.0.0.1:2379, 10.0.0.2:2379', 'http://10.0.0.1:2379,http://10.0.0.2:2379'],
+    ['https://a:2379,b:2379', 'https://a:2379,https://b:2379'],
+    ['["http://a:2379", "http://b:2379"]', 'http://a:2379,http://b:2379'],
+    ['[::1]:2379 tcp://b:2379', '"http://[::1]:2379,http://b:2379"'],
+  ])('the remedy for the endpoints %s keeps them all', (written, meant) =>
+    expect(remedies(`REBOOT_STRATEGY=etcd-lock\nLOCKSMITHD_ENDPOINT=${written}`)).toContain(
+      `write LOCKSMITHD_ENDPOINT=${meant}`,
+    ),
+  )
+
   test('that of /etc is laid over that of the vendor', () => {
     const { rows, outcome, remarks } = check('update.conf', 'GROUP=stable\nREBOOT_STRATEGY=off\n', 'GROUP=beta\n')
     expect(rows).toEqual([
@@ -136,6 +203,8 @@ describe("zincati's files", () => {
     [window(), /^1 has a window, which the strategy immediate.* → add strategy = "periodic"/],
     [`${periodic}${window('["Tuesday"]')}`, /^4 .*misspelt.* → write "Tue"/],
     [`${periodic}${window(undefined, '"04:00:00"')}`, /^5 .*no time of day/],
+    [`${periodic}${window(undefined, '"11:30 pm"')}`, /^5 .* → write start_time = "23:30"$/],
+    [`${periodic}${window(undefined, undefined, '20000')}`, /^6 .* → write length_minutes = 10080$/],
     [`${periodic}${window(undefined, undefined, '"60"')}`, /^6 .* → write length_minutes = 60, without quotes$/],
     [`${periodic}${window('"Sat"')}`, /^4 .* → write days = \["Sat"\]$/],
     [periodic, /^2 has the strategy periodic, and no file has a window/],

@@ -1,10 +1,12 @@
 // What locksmithd makes of values that it has read: it looks at most of them only when a reboot is due.
 
-import { GoDurationInvalid, parseGoDuration } from '../../locksmith/go-duration.ts'
+import { parseGoDuration } from '../../locksmith/go-duration.ts'
 import { parseWindow, scannedStart, WindowInvalid } from '../../locksmith/window.ts'
 import { type Environment, LOCKSMITHD_STRATEGIES, variable, WINDOW_KEYS } from './locksmithd.ts'
 import { closestName } from '../../runtime/meant.ts'
+import { plain } from './misread.ts'
 import type { Remark } from './remark.ts'
+import { endpointsMeant, lengthMeant, startMeant } from './values-meant.ts'
 import type { Written } from './written.ts'
 
 /** It fails when a reboot is due, and again each time that systemd starts it. */
@@ -77,29 +79,39 @@ function startRemarks(line: Written): readonly Remark[] {
   const scanned = scannedStart(written)
   const why = problemOf(scanned, '0s')
   if (why !== undefined) {
-    const remedy = `write ${line.key}=${/^\w+day\s/i.test(written) ? `"${written.slice(0, 3)} 04:00"` : '04:00, or "Thu 04:00"'}`
-    return [{ ...at(line), says: `has no time of day in ${line.key} (${why}): ${NEVER}`, remedy, nature: 'refused' }]
+    const says = `has no usable start in ${line.key} (${why}): ${NEVER}`
+    return [{ ...at(line), says, remedy: startRemedy(line), nature: 'refused' }]
   }
   const rest = written.trim().slice(scanned.trim().length)
   if (rest === '' || scanned === written) return []
   if (/^:00?$/.test(rest)) {
     return [{ ...at(line), says: `has seconds in ${line.key}, which locksmithd does not read`, nature: 'note' }]
   }
-  const [, hour = '', minute = ''] = /(\d+):(\d+)$/.exec(scanned) ?? []
-  const afternoon = /^\s*p\.?m/i.test(rest) && Number(hour) < 12
-  const remedy = `write ${line.key}=${afternoon ? `${Number(hour) + 12}:${minute}` : scanned}`
-  return [{ ...at(line), says: `has ${line.key} read as ${scanned}: locksmithd drops the "${rest}"`, remedy }]
+  const says = `has ${line.key} read as ${scanned}: locksmithd drops the "${rest}"`
+  return [{ ...at(line), says, remedy: startRemedy(line) }]
+}
+
+function startRemedy(line: Written): string {
+  const { days, time, zone } = startMeant(read(line))
+  const clock = time ?? 'HH:MM'
+  const start = days[0] === undefined ? clock : `"${days[0]} ${clock}"`
+  return [
+    `write ${line.key}=${days.length > 1 ? `${clock} for each day, or ${start} for one day of the week` : start}`,
+    ...(time === undefined ? ['from 00:00 to 23:59'] : []),
+    ...(zone === undefined ? [] : [`which is in the machine's own time zone: link /etc/localtime to that of ${zone}`]),
+  ].join(', ')
 }
 
 function lengthRemarks(start: Written, line: Written): readonly Remark[] {
   const text = read(line)
-  const scanned = scannedStart(read(start))
-  const why = problemOf(problemOf(scanned, '0s') === undefined ? scanned : '0:00', text)
+  // by the start as it was meant, so that one mistake is not told as two
+  const isWeekly = startMeant(read(start)).days.length > 0
+  const why = problemOf(isWeekly ? 'Mon 0:00' : '0:00', text)
   if (why === undefined) return parseGoDuration(text) === 0 ? [ofNoLength(line)] : []
   const says = `has no usable length in ${line.key} (${why}): ${NEVER}`
-  return [
-    { ...at(line), says, remedy: `write ${line.key}=${lengthMeant(text, /^[a-z]/i.test(scanned))}`, nature: 'refused' },
-  ]
+  const meant = lengthMeant(text, isWeekly)
+  const remedy = meant === undefined ? 'write hours and minutes, as in 1h30m' : `write ${line.key}=${meant}`
+  return [{ ...at(line), says, remedy, nature: 'refused' }]
 }
 
 /** locksmithd takes it, and whoever writes it may mean "no window" as well as "never". */
@@ -108,23 +120,6 @@ const ofNoLength = (line: Written): Remark => ({
   says: `has ${line.key}=${read(line)}: the window is open for no time`,
   remedy: `write ${line.key}=1h, or remove the window to reboot at any time, or write REBOOT_STRATEGY=off`,
 })
-
-function lengthMeant(text: string, weekly: boolean): string {
-  const [, hours, minutes] = /^(\d+):(\d+)$/.exec(text) ?? []
-  if (hours !== undefined) return `${Number(hours)}h${Number(minutes) === 0 ? '' : `${Number(minutes)}m`}`
-  if (/^\d+$/.test(text)) return `${text}m`
-  const tidy = text
-    .toLowerCase()
-    .replace(/\s+/g, '')
-    .replace(/h(?:ou)?rs?/, 'h')
-    .replace(/min(?:ute)?s?/, 'm')
-  try {
-    return parseGoDuration(tidy) < 86_400_000 ? tidy : weekly ? '167h' : '23h59m'
-  } catch (error) {
-    if (error instanceof GoDurationInvalid) return '1h'
-    throw error
-  }
-}
 
 /** Both names of a setting, with different values: locksmithd takes its own. */
 const shadowed = (environment: Environment): readonly Remark[] =>
@@ -152,14 +147,14 @@ export function etcdRemarks(environment: Environment): readonly Remark[] {
   if (strategy === undefined || read(strategy) !== 'etcd-lock') return []
   const found: Remark[] = []
   const endpoint = variable(environment, ['LOCKSMITHD_ENDPOINT'])
+  const given = TLS.flatMap((key) => variable(environment, [key]) ?? [])
   const bad = read(endpoint)
     .split(',')
     .find((each) => !/^https?:\/\/\S+$/.test(each.trim()))
   if (endpoint && bad !== undefined) {
-    const remedy = `write LOCKSMITHD_ENDPOINT=http://${bad.trim().replace(/^["'[]+|["'\]]+$/g, '') || '127.0.0.1:2379'}`
+    const remedy = `write LOCKSMITHD_ENDPOINT=${plain(endpointsMeant(endpoint.meant, given.length > 0))}`
     found.push({ ...at(endpoint), says: `has an endpoint that is no URL (${JSON.stringify(bad)}): ${NEVER}`, remedy })
   }
-  const given = TLS.flatMap((key) => variable(environment, [key]) ?? [])
   const missing = TLS.filter((key) => variable(environment, [key]) === undefined)
   if (given[0] && missing.length > 0) {
     const says = `sets ${given[0].key} without ${missing.join(' and ')}: locksmithd needs all three, or ${NEVER}`

@@ -41,6 +41,7 @@ export function updateConfRemarks({ lines, environment }: ReadConf): readonly Re
     ...(ENGINE.has(key) ? misread(line, key, UPDATE_ENGINE) : []),
     ...(LOCKS.has(key) ? misread(line, key, LOCKSMITHD) : []),
     ...nameRemarks(line),
+    ...joined(line),
   ])
   const values = [strategyRemarks, windowRemarks, etcdRemarks].flatMap((remarks) => remarks(environment))
   return [
@@ -64,6 +65,19 @@ function nameRemarks({ file, line, key, meant }: Written): readonly Remark[] {
   return [{ file, line, says, remedy: `write ${better}=${plain(meant)}` }]
 }
 
+/** The name of a setting that stands in the value of another. */
+const keyWithin = ({ meant }: Written): string | undefined =>
+  [...meant.matchAll(/[\s;,](\w+)=/g)].map(([, key = '']) => key).find((key) => KEYS.includes(key))
+
+/** Several settings in one line, as a shell takes them and as YAML folds them. */
+function joined(written: Written): readonly Remark[] {
+  const { file, line, key } = written
+  const inner = keyWithin(written)
+  if (inner === undefined) return []
+  const says = `has ${inner} in the value of ${key}: a line sets one thing, to all that follows its first =`
+  return [{ file, line, says, remedy: 'give each setting a line of its own; in YAML write | before them, not >' }]
+}
+
 /** A key twice in one file, with another value. */
 const repeated = (lines: readonly Written[]): readonly Remark[] =>
   lines.flatMap(({ file, line, key, meant }, index) => {
@@ -79,15 +93,22 @@ const shown = (value: string): string => (value === '' ? 'nothing' : `"${value}"
 /** Flatcar's channels, of which only the first three are known to a fresh Nebraska. */
 const CHANNELS = [...CHANNEL_ORDER, 'edge', 'lts'] as const
 
+/** Whether some server may have a channel of this name. */
+export const isChannelName = (name: string): boolean => /^[\p{L}\p{N}_.{}/:@+-]+$/u.test(name)
+
 function groupRemarks(line: Written | undefined): readonly Remark[] {
-  if (line === undefined) return []
+  if (line === undefined || keyWithin(line) !== undefined) return []
   const at = { file: line.file, line: line.line }
   if (line.meant === '') {
     const says = 'sets GROUP to nothing, which is no channel: it gets no updates'
     return [{ ...at, says, remedy: 'write a channel, or remove the line to follow that of the image' }]
   }
   const slip = CHANNELS.some((name) => name === line.meant) ? '' : suggestion(line.meant, CHANNELS)
-  if (slip === '') return []
+  if (slip === '' && isChannelName(line.meant)) return []
+  if (slip === '') {
+    const says = `sets GROUP to "${line.meant}", which is no name of a channel: it gets no updates`
+    return [{ ...at, says, remedy: 'write the name of one channel, and nothing else' }]
+  }
   return [
     { ...at, says: `sets GROUP to "${line.meant}"${slip}`, remedy: `write GROUP=${closestName(line.meant, CHANNELS)}` },
   ]
