@@ -56,7 +56,7 @@ const asJson = (checks: readonly Checked[], good: boolean): object => ({
 function read(path: string, as: ConfKind | undefined): Provisioned<KnownFile> {
   const given = { name: path, text: textAsRead(path) }
   if (as !== undefined) return { files: [{ ...given, kind: as }] }
-  const { files, zone } = provisionedBy(given)
+  const { files, zone } = provisionedBy(given, true)
   const known = files.map((file) => {
     const kind = confKind(file)
     if (kind === undefined) throw new UsageError(`${path}: not clear what it is, say --as ${CONF_KINDS.join(', or ')}`)

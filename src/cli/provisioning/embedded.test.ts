@@ -168,3 +168,77 @@ describe('what stands twice', () => {
     expect(await checked(text)).toEqual(saying(0, /from beta.*only when somebody/s))
   })
 })
+
+describe('the first line of a cloud-config', () => {
+  const fields = 'coreos:\n  update: { group: beta }\n'
+  const files = `write_files: [{ path: ${CONF}, content: GROUP=beta }]\n`
+
+  test.each([
+    `---\n#cloud-config\n${fields}`,
+    `\n#cloud-config\n${fields}`,
+    `# ours\n#cloud-config\n${files}`,
+    `#cloud-config for workers\n${fields}`,
+    `# cloud-config\n${files}`,
+    files,
+  ])('is all that a machine goes by: %j', async (text) => {
+    await expect(checked(text)).rejects.toThrow('has no effect unless the first line is #cloud-config')
+    expect(initial(text)).toMatchObject({ channel: 'beta', warns: expect.stringMatching(/^mind .*first line/) })
+  })
+
+  test('has no byte-order mark', () =>
+    expect(checked(`\uFEFF#cloud-config\n${fields}`)).rejects.toThrow(/first line.*byte-order mark/))
+
+  test.each([`#cloud-config \r\n${fields}`, '# once a\n#cloud-config\nupdate: { group: beta }\n'])(
+    'is no matter in %j',
+    async (text) => expect(await checked(text)).toEqual(saying(0, /from beta/)),
+  )
+})
+
+describe('a section that is misspelt or misplaced', () => {
+  const beside = (more: string): string => `#cloud-config\ncoreos:\n  update: { group: beta }\n${more}\n`
+
+  test.each([
+    [beside('  updates:\n    reboot-strategy: off'), /line 4: coreos\.updates has no effect.*"coreos\.update"/],
+    [beside('  locksmithd: { window-start: 04:00 }'), /line 4: coreos\.locksmithd .*"coreos\.locksmith"/],
+    [beside('locksmith:\n  window-start: 04:00'), /line 4: locksmith .*"coreos\.locksmith"/],
+    [beside('  fleet:\n    locksmith: { group: a }'), /line 5: coreos\.fleet\.locksmith .*"coreos\.locksmith"/],
+    [beside('  update-engine: { server: disabled }'), /line 4: .*"coreos\.update"/],
+    [beside('  reboot-strategy: off'), /line 4: .*"coreos\.update\.reboot-strategy"/],
+    [beside('flatcar:\n  update: { reboot-strategy: off }'), /line 5: flatcar\.update .*"coreos\.update"/],
+    [beside(`units: [{ name: ${ENGINE}, mask: true }]`), /line 4: units .*"coreos\.units"/],
+    [beside(`systemd: { units: [{ name: ${ENGINE}, mask: true }] }`), /line 4: systemd\.units .*"coreos\.units"/],
+    [beside(`  write_files: [{ path: ${CONF} }]`), /line 4: coreos\.write_files .*"write_files"/],
+    ['update: { group: beta }\nlocksmithd: { reboot_strategy: off }', /line 2: locksmithd .*"locksmith"/],
+  ])('is refused: %j', (text, says) => expect(checked(text)).rejects.toThrow(says))
+
+  test.each([
+    '  etcd2: { name: a }\n  flannel: { etcd_cafile: /a }\n  fleet: { etcd_cafile: /a }\n  oem: { id: a }',
+    'hostname: a\nusers: [{ name: a, groups: [b] }]\nupdates: { network: { when: [boot] } }\nwrite-files: []',
+    'locksmith: &ours { group: a }',
+  ])('is not seen in %j', async (more) => expect((await checked(beside(more))).exit).toBe(0))
+})
+
+describe('a switch that misses its daemon', () => {
+  const withUnits = (...units: readonly object[]) => butane('flatcar', { files: [file(CONF, 'GROUP=beta')] }, units)
+  const link = { path: '/etc/systemd/system/locksmith.service', target: '/dev/null' }
+
+  test.each([
+    [withUnits({ name: 'locksmith.service', mask: true }), LOCKSMITHD],
+    [withUnits({ name: 'locksmithd', mask: true }), LOCKSMITHD],
+    [withUnits({ name: 'update_engine.service', mask: true }), ENGINE],
+    [withUnits({ name: 'locksmith.service', dropins: [{ name: '1.conf' }] }), LOCKSMITHD],
+    [withUnits({ name: LOCKSMITHD, masked: true }), 'mask'],
+    [butane('fcos', {}, [{ name: 'zincati', enabled: false }]), ZINCATI],
+    [butane('flatcar', { links: [link] }), LOCKSMITHD],
+    [cloud([{ name: 'update_engine', command: 'stop' }]), ENGINE],
+    [cloud([{ name: LOCKSMITHD, dropins: [] }]), 'drop-ins'],
+  ])('is told: %j', async (text, meant) =>
+    expect(await checked(text)).toEqual(saying(1, new RegExp(`reboots +by itself.*✘ .*did you mean "${meant}"`, 's'))),
+  )
+
+  test.each([
+    withUnits({ name: 'docker.service', masked: true }, { name: 'update-engine-stub.timer', mask: true }),
+    withUnits({ name: 'locksmith.service', enabled: false, contents: '[Service]' }),
+    withUnits({ name: 'locksmith.service', mask: true }, { name: LOCKSMITHD, mask: true }),
+  ])('is not seen in %j', async (text) => expect((await checked(text)).exit).toBe(0))
+})

@@ -12,7 +12,8 @@ import { UsageError } from '../exit.ts'
 import { paint, warn } from '../terminal.ts'
 import { documentOf } from '../yaml.ts'
 import { CONFIG, type Config, type Resource } from './config.ts'
-import { filesOfFields, hasCloudConfigHeader, lineOf, type Parsed } from './fields.ts'
+import { filesOfFields, lineOf, type Parsed } from './fields.ts'
+import { isMeantAsCloudConfig, whyIgnored } from './header.ts'
 import { filesOfSwitches } from './switches.ts'
 import { refuseTwice } from './twice.ts'
 import { lastWritten, misnamed, onSystem } from './unread.ts'
@@ -44,13 +45,18 @@ export const together = <File>(each: readonly Provisioned<File>[]): Provisioned<
 
 /**
  * The file, or what it holds.
+ * @param isStrict a config that a machine passes over for its first line is refused, and not taken as it was meant
  * @throws UsageError where it is of a kind that holds files, and has none that matters
  */
-export function provisionedBy(file: ConfFile): Provisioned {
+export function provisionedBy(file: ConfFile, isStrict = false): Provisioned {
   try {
     const inner = embeddedIn(file.text)
     if (inner === undefined) return { files: [misnamed(file.name) ?? file] }
     if (inner.files.length === 0) throw new UsageError('holds no update.conf, fleet.conf or TOML of zincati')
+    if (inner.ignored !== undefined) {
+      if (isStrict) throw new UsageError(inner.ignored)
+      warn(`${paint.yellow('mind')} ${printableLine(file.name)}: is taken as it was meant, but ${inner.ignored}`)
+    }
     for (const how of inner.takesIn) {
       warn(
         `${paint.yellow('left out')} ${printableLine(file.name)}: ignition.config.${how} takes in another config, which may overrule this`,
@@ -62,12 +68,18 @@ export function provisionedBy(file: ConfFile): Provisioned {
   }
 }
 
+interface Embedded extends Provisioned {
+  /** The fields by which it takes in other configs. */
+  readonly takesIn: readonly string[]
+  /** Why a machine gets none of it. */
+  readonly ignored: string | undefined
+}
+
 /**
  * Undefined: it is no such file. Line numbers are those of the outer file where it has the text as it is.
- * @returns also the fields by which it takes in other configs
  * @throws UsageError where it cannot be read, or the text of a file that matters is not in it
  */
-export function embeddedIn(text: string): (Provisioned & { readonly takesIn: readonly string[] }) | undefined {
+export function embeddedIn(text: string): Embedded | undefined {
   if (!holdsFiles(text)) return undefined
   const parsed = documentOf(text, true)
   const { document, lines, value } = parsed
@@ -115,11 +127,11 @@ export function embeddedIn(text: string): (Provisioned & { readonly takesIn: rea
     ),
   )
   const all = [...stored, ...written, ...dropIns, ...filesOfFields(text, parsed)]
-  const kept = hasCloudConfigHeader(text) ? lastWritten(all) : all
+  const kept = isMeantAsCloudConfig(text, value) ? lastWritten(all) : all
   const files = [...asSystemdReads(kept), ...filesOfSwitches(config, parsed)].map((file) =>
     onSystem(file, config.variant),
   )
-  return { files, zone: zoneOf(config, parsed), takesIn: othersTakenIn(config) }
+  return { files, zone: zoneOf(config, parsed), takesIn: othersTakenIn(config), ignored: whyIgnored(text, value) }
 }
 
 /** Older tools write these fields though they are empty. */

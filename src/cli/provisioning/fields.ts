@@ -8,6 +8,8 @@ import { suggestion } from '../../runtime/meant.ts'
 import type { ConfFile } from '../../updates/engine/update-conf-text.ts'
 import { UsageError } from '../exit.ts'
 import type { documentOf } from '../yaml.ts'
+import { hasCloudSections, isMeantAsCloudConfig } from './header.ts'
+import { type Homes, refuseMisplaced } from './misplaced.ts'
 
 export type Parsed = ReturnType<typeof documentOf>
 
@@ -38,6 +40,9 @@ const SECTIONS = {
   },
 } satisfies Record<string, Record<string, Fields>>
 
+/** Of cloud-config, with the fields by which their entries are told. */
+const LISTS: Homes = { 'coreos.units': ['mask', 'command', 'drop_ins', 'dropins'], write_files: ['path'] }
+
 const UPDATE_CONF = '/etc/flatcar/update.conf'
 const DROP_IN = '/run/systemd/system/locksmithd.service.d/20-cloudinit.conf'
 
@@ -48,14 +53,12 @@ interface Variable {
   readonly value: string
 }
 
-export const hasCloudConfigHeader = (text: string): boolean => /^\uFEFF?#cloud-config/m.test(text)
-
 /**
  * Each setting stands in the line of its field.
  * @throws UsageError at a field or a section that this kind of file does not have: the machine would go without it
  */
 export function filesOfFields(text: string, parsed: Parsed): readonly ConfFile[] {
-  const isCloudConfig = hasCloudConfigHeader(text)
+  const isCloudConfig = isMeantAsCloudConfig(text, parsed.value)
   const isButane = parsed.document.has('variant') || parsed.document.hasIn(['ignition', 'version'])
   const refuseAny = (sections: object, why: string): void => {
     const section = Object.keys(sections).find((each) => entriesAt(parsed.value, each).length > 0)
@@ -66,6 +69,7 @@ export function filesOfFields(text: string, parsed: Parsed): readonly ConfFile[]
     refuseAny({ ...SECTIONS.cloudConfig, 'coreos.units': {} }, 'unless the first line is #cloud-config')
   if (isButane) refuseAny(SECTIONS.containerLinux, `in Butane or Ignition: write ${UPDATE_CONF}`)
   const variables = variablesIn(parsed, isCloudConfig)
+  if (!isButane) refuseMisplaced(parsed, homesIn(parsed, isCloudConfig))
   const { inUnit = [], inFile = [] } = Object.groupBy(variables, ({ section }) =>
     section === 'coreos.locksmith' ? 'inUnit' : 'inFile',
   )
@@ -77,8 +81,17 @@ export function filesOfFields(text: string, parsed: Parsed): readonly ConfFile[]
   ]
 }
 
+function homesIn(parsed: Parsed, isCloudConfig: boolean): Homes {
+  const sections: Record<string, Fields> = isCloudConfig ? SECTIONS.cloudConfig : SECTIONS.containerLinux
+  return {
+    ...Object.fromEntries(Object.entries(sections).map(([section, fields]) => [section, Object.keys(fields)])),
+    // to the transpiler of a Container Linux Config that first line is a comment, and systemd.units is in its place
+    ...(isCloudConfig && hasCloudSections(parsed.value) && LISTS),
+  }
+}
+
 /** As YAML has it, with its aliases and merges. */
-const entriesAt = (value: unknown, section: string): readonly (readonly [string, unknown])[] =>
+export const entriesAt = (value: unknown, section: string): readonly (readonly [string, unknown])[] =>
   Object.entries(Object(section.split('.').reduce((within, key) => Reflect.get(Object(within), key), value)))
 
 function variablesIn(parsed: Parsed, isCloudConfig: boolean): readonly Variable[] {

@@ -8,6 +8,7 @@ import type { ConfKind, GivenFile } from '../../machine/conf/kind.ts'
 import type { Remark } from '../../machine/conf/remark.ts'
 import type { Config } from './config.ts'
 import { lineOf, type Parsed } from './fields.ts'
+import { slipsAbout } from './slips.ts'
 
 const [LOCKSMITHD, ENGINE, ZINCATI] = ['locksmithd.service', 'update-engine.service', 'zincati.service']
 
@@ -28,11 +29,13 @@ interface Switch {
 export const filesOfSwitches = (config: Config, parsed: Parsed): readonly GivenFile[] =>
   [...SAME].flatMap(([unit, { kind, setting }]) => {
     const found = switchOf(unit, config, parsed)
-    if (found === undefined) return []
-    const { line, by, remark } = found
+    const { line = 1, by, remark } = found ?? {}
+    // nothing is lost on a daemon that does not run
+    const remarks = [...(remark ? [{ line, ...remark }] : []), ...(by ? [] : slipsAbout(unit, config, parsed))]
+    if (found === undefined && remarks.length === 0) return []
     const name = by === undefined ? unit : `the ${by} of ${unit} (as a setting)`
     const text = by === undefined ? '' : `${'\n'.repeat(line - 1)}${setting}\n`
-    return [{ name, text, kind, isLast: true, remarks: remark ? [{ file: name, line, ...remark }] : [] }]
+    return [{ name, text, kind, isLast: true, remarks: remarks.map((each) => ({ file: name, ...each })) }]
   })
 
 function switchOf(unit: string, config: Config, parsed: Parsed): Switch | undefined {

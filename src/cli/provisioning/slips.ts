@@ -1,0 +1,55 @@
+// What is meant for the unit of a daemon and does not reach it, for a slip in the unit's name or in that of a field.
+//
+// Sources: Butane's specifications; coreos-cloudinit, Documentation/cloud-config.md.
+
+import type { Remark } from '../../machine/conf/remark.ts'
+import { closestName } from '../../runtime/meant.ts'
+import type { Config } from './config.ts'
+import { entriesAt, type Parsed } from './fields.ts'
+import { lineOfKey } from './misplaced.ts'
+
+type Slip = Omit<Remark, 'file'>
+
+const COMMON = ['name', 'mask', 'enabled', 'enable']
+const FIELDS = {
+  systemd: [...COMMON, 'dropins', 'contents', 'contents_local'],
+  coreos: [...COMMON, 'drop-ins', 'drop_ins', 'content', 'command', 'runtime'],
+}
+
+export const slipsAbout = (unit: string, config: Config, parsed: Parsed): readonly Slip[] => [
+  ...(['systemd', 'coreos'] as const).flatMap((section) =>
+    config[section].units.flatMap(({ name = '' }, index) => {
+      const at = (field: string): number => lineOfKey(parsed, [section, 'units', index, field])
+      const written = entriesAt(parsed.value, `${section}.units.${index}`).map(([field]) => field)
+      if (name === unit) {
+        const known = FIELDS[section]
+        return written.flatMap((field) => (known.includes(field) ? [] : ofField(at(field), unit, field, known)))
+      }
+      // one that is given a text is somebody's own
+      const isOwn = written.some((field) => field.startsWith('content'))
+      return !isOwn && isSlipOf(unit, name) ? [ofName(at('name'), unit, name)] : []
+    }),
+  ),
+  ...config.storage.links.flatMap(({ path = '', target }, index) => {
+    const [, name = ''] = /^\/etc\/systemd\/system\/([^/]+)$/.exec(path) ?? []
+    if (target !== '/dev/null' || !isSlipOf(unit, name)) return []
+    return [ofName(lineOfKey(parsed, ['storage', 'links', index, 'path']), unit, name)]
+  }),
+]
+
+const isSlipOf = (unit: string, name: string): boolean =>
+  name !== unit && [name, `${name}.service`].some((each) => each === unit || closestName(each, [unit]) !== undefined)
+
+const ofName = (line: number, unit: string, name: string): Slip => ({
+  line,
+  says: `names the unit "${name}", which there is not, did you mean "${unit}"?`,
+  remedy: `write ${unit}`,
+})
+
+function ofField(line: number, unit: string, field: string, known: readonly string[]): Slip {
+  const better = closestName(field, known) ?? known.find((each) => field.startsWith(each))
+  const says = `gives ${unit} the field "${field}", which a unit does not have`
+  return better === undefined
+    ? { line, says, remedy: 'remove it: mask: true switches a daemon off' }
+    : { line, says: `${says}, did you mean "${better}"?`, remedy: `write ${better}` }
+}
