@@ -14,29 +14,47 @@ export const FILES = ':files'
 export const completionOf = (shell: Shell): string => SCRIPTS[shell]
 
 const SCRIPTS: Readonly<Record<Shell, string>> = {
-  // bash breaks words at = : and @ as well, and replaces only what stands behind the last of them.
+  // The line is split as bash will split it, but nothing in it is run. An offer replaces only the end of a word: what stands behind an
+  // open quote, = or :, or from an @ on. `before` is the rest. compgen -f may take a quote in a name for quoting; a pattern finds that file.
   bash: `# eval "$(seatrial completion bash)"
 _seatrial() {
-  local line="\${COMP_LINE:0:COMP_POINT}" last="\${COMP_WORDS[COMP_CWORD]}" seatrial=seatrial words word before offer
-  read -r -a words <<< "$line"
-  case "$line" in *[[:space:]]) words+=('') ;; esac
+  local line="\${COMP_LINE:0:COMP_POINT}" seatrial=seatrial words=() word='' begun='' quote='' before='' opened='' at sign offer
+  for ((at = 0; at < \${#line}; at++)); do
+    sign="\${line:at:1}"
+    case "$quote$sign" in
+    [[:space:]]) [ -z "$begun" ] || words+=("$word"); word='' begun='' before=''; continue ;;
+    '\\' | '"\\') at=$((at + 1)); word+="\${line:at:1}" ;;
+    '"' | "'") quote="$sign" opened="$word" ;;
+    '""' | "''") quote='' ;;
+    [=:@]) word+="$sign"; case "$COMP_WORDBREAKS" in *"$sign"*) before="\${word%@}" ;; esac ;;
+    *) word+="$sign" ;;
+    esac
+    begun=yes
+  done
+  words+=("$word")
+  [ -z "$quote" ] || before="$opened"
   case "\${words[0]##*/}" in
   seatrial) seatrial="\${words[0]}"; words=("\${words[@]:1}") ;;
   *) words[0]=fleetctl ;;
   esac
-  word="\${words[\${#words[@]}-1]}"
-  case "$last" in [=:@]) last='' ;; esac
-  before="\${word%"$last"}"
   COMPREPLY=()
   while IFS= read -r offer; do
     if [ "$offer" = '${FILES}' ]; then
       compopt -o filenames 2>/dev/null
-      while IFS= read -r offer; do COMPREPLY+=("$offer"); done < <(compgen -f -- "$last")
+      _seatrial_files "$word" "$before"
     else
       offer="\${offer%%$'\\t'*}"
       COMPREPLY+=("\${offer#"$before"}")
     fi
   done < <("$seatrial" ${ASKED} "\${words[@]}" 2>/dev/null)
+}
+_seatrial_files() {
+  local flag='' path="$1" file
+  case "$path" in --*=*) flag="\${path%%=*}=" path="\${path#*=}" ;; esac
+  while IFS= read -r file; do
+    file="$flag$file"
+    COMPREPLY+=("\${file#"$2"}")
+  done < <(compgen -f -- "$path" || compgen -G "$path*")
 }
 complete -F _seatrial seatrial fleetctl
 `,
