@@ -54,8 +54,8 @@ function read(path: string): Provisioned<KnownFile> {
     return kind === undefined || kind === 'fleet.conf' ? [] : [{ ...file, kind }]
   })
   const isMarked = /^(?:efbbbf|fffe|feff)/.test(bytes.toString('hex', 0, 3))
-  // the mark of a file that holds others reaches no machine
-  if (isMarked && known.some((file) => file.text === text))
+  // of the files that hold others only a cloud-config reaches the machine with its mark
+  if (isMarked && (text.startsWith('#cloud-config') || known.some((file) => file.text === text)))
     warn(`${paint.yellow('mind')} ${printableLine(path)}: ${MARKED}`)
   if (known.length > 0) return { files: known, zone }
   throw new UsageError(`${path}: expected an update.conf or a TOML file of zincati, or a file that holds one`)

@@ -52,7 +52,9 @@ test('a byte-order mark is told of where a machine would read it', async () => {
     return stderr.mock.calls.map(([line]) => line).join('')
   }
   expect(await told('update.conf', 'GROUP=beta\n')).toContain('update.conf: begins with a byte-order mark')
-  expect(await told('node.yaml', '#cloud-config\ncoreos: { update: { group: beta } }')).not.toContain('byte-order')
+  expect(await told('node.yaml', '#cloud-config\ncoreos: { update: { group: beta } }')).toContain('byte-order')
+  const butane = 'variant: flatcar\nversion: 1.0.0\nsystemd: { units: [{ name: locksmithd.service, mask: true }] }'
+  expect(await told('node.bu', butane)).not.toContain('byte-order')
 })
 
 const PERIODIC = '[[updates.periodic.window]]\ndays = ["Sat"]\nstart_time = "22:30"\nlength_minutes = 60\n'
