@@ -41,7 +41,7 @@ describe('installed from the tarball', () => {
   })
 
   test('its command hunts', async () => {
-    expect(await hunt()).toMatch(/^held +20 schedules/m)
+    expect(await hunt()).toMatch(/^held +20 schedules.*\nplatform reference$/m)
   })
 
   test('what only a campaign needs is not installed, and it says how to get it', async () => {

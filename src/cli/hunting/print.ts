@@ -13,7 +13,7 @@ import { render } from '../show.ts'
 import { paint, print } from '../terminal.ts'
 import type { HuntJob } from './thread.ts'
 import { cutShortOf } from './unanswered.ts'
-import { describe, seconds } from './words.ts'
+import { describe, platformsOf, seconds } from './words.ts'
 
 export function printHunt(
   outcome: HuntOutcome,
@@ -83,12 +83,14 @@ const whyQuiet = (quiet: HuntJob['quiet']): string =>
     ? `${count(quiet.patience, 'schedule')} in a row showed nothing new`
     : 'as many schedules again showed no other bug; --all hunts on until its time is up'
 
-function printHeld({ judgement, hunt }: RunResult, tally: HuntTally, own: OwnPromises): void {
+function printHeld(result: RunResult, tally: HuntTally, own: OwnPromises): void {
+  const { judgement, hunt } = result
   const promises = [...invariants, ...(own.invariants ?? [])]
   const situations = [...goals, ...(own.goals ?? [])]
   const word = judgement.verdict === 'holds' ? `${paint.green('held')}  ` : paint.dim('hunted')
   const until = hunt?.ended === 'interrupted' ? ', until it was interrupted' : ''
   print(`${word}   ${describe(tally)}${until}`)
+  print(`${paint.dim('platform')} ${printableLine(platformsOf(result))}`)
   const steps = Object.entries(tally.steps).toSorted(([, a], [, b]) => b - a)
   print(`${paint.dim('tried')}    ${steps.map(([kind, times]) => `${times} × ${kind}`).join(', ')}`)
   const broken = Object.entries(tally.broken ?? {}).map(([id, runs]) => `${id} (${count(runs, 'schedule')})`)
