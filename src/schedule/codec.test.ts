@@ -22,6 +22,15 @@ describe('schedules as text', () => {
   })
 
   const good = JSON.parse(formatSchedule(fc.sample(drawn, { seed: 1, numRuns: 1 })[0]!)) as Record<string, unknown>
+
+  test('a byte-order mark, which readFileSync leaves in the text, is passed over', () => {
+    expect(parseSchedule(`\uFEFF${JSON.stringify(good)}`)).toEqual(good)
+  })
+
+  test.each([Buffer.from('{}'), good, undefined])('what is no text is refused, with how to get one (%#)', (given) => {
+    expect(() => parseSchedule(given as never)).toThrow(/^parseSchedule: text is .{1,200}readFileSync\(path, 'utf8'\)$/)
+  })
+
   const at = { at: 0 }
   const withStep = (step: unknown) => ({ ...good, steps: [step] })
   const machine = { id: 'm0', roles: ['etcd'], group: '', strategy: 'reboot' }
