@@ -1,4 +1,5 @@
-import { afterEach, expect, jest, test } from '@jest/globals'
+import { setImmediate as nextTurn } from 'node:timers/promises'
+import { afterAll, afterEach, beforeAll, describe, expect, jest, test } from '@jest/globals'
 import { reference } from '../machine/reference.ts'
 import { expectTrial } from './expect-trial.ts'
 import { callTimeMs, runningTest, testTimeMs } from './time-limit.ts'
@@ -21,6 +22,37 @@ test('a later call of this test has less time', async () => {
   expect(await testTimeMs()).toBe(7_000)
   expect(await testTimeMs()).toBeLessThan(7_000)
 }, 7_000)
+
+for (const limitMs of [10_000, 11_000]) {
+  test.concurrent(
+    'a concurrent test has its own time, also beside one of its name',
+    async () => {
+      await nextTurn()
+      expect(await testTimeMs()).toBe(limitMs)
+    },
+    limitMs,
+  )
+}
+
+describe('in a jest that tells only the name of a concurrent test', () => {
+  let currentTestIdentity: unknown
+  beforeAll(() => {
+    currentTestIdentity = Reflect.get(expect.getState(), 'currentTestIdentity')
+    expect.setState({ currentTestIdentity: undefined } as object)
+  })
+  afterAll(() => expect.setState({ currentTestIdentity } as object))
+
+  for (const limitMs of [12_000, 13_000]) {
+    test.concurrent(
+      `it has its ${limitMs} ms`,
+      async () => {
+        await nextTurn()
+        expect(await testTimeMs()).toBe(limitMs)
+      },
+      limitMs,
+    )
+  }
+})
 
 test('a hunt ends though timers are faked', async () => {
   jest.useFakeTimers()

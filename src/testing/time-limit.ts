@@ -44,13 +44,47 @@ export function callTimeMs({ task, limitMs, attempt }: Running, now: number): nu
   return limitMs
 }
 
+/** A test of jest, or a `describe` with what is in it. */
+interface JestEntry extends Task {
+  readonly name: string
+  readonly concurrent?: boolean
+  readonly children?: readonly JestEntry[]
+}
+
+interface JestState {
+  /** Of concurrent ones the last that began, and none once any has ended. */
+  readonly currentlyRunningTest?: Task | null
+  readonly rootDescribeBlock?: JestEntry
+  readonly testTimeout?: number
+}
+
+interface ExpectState {
+  readonly currentTestIdentity?: () => Task | undefined
+  readonly currentConcurrentTestName?: () => string | undefined
+}
+
+/** jest's `expect` knows which test a call comes from; in older releases only by its name. */
+function callingTest(root: JestEntry | undefined): Task | undefined {
+  const kept = Reflect.get(globalThis, Symbol.for('$$jest-matchers-object')) as { state?: ExpectState } | undefined
+  const { currentTestIdentity, currentConcurrentTestName } = kept?.state ?? {}
+  if (currentTestIdentity) return currentTestIdentity()
+  const name = currentConcurrentTestName?.()
+  const named = name === undefined ? [] : concurrentTestsNamed(name, root)
+  return named.length === 1 ? named[0] : undefined
+}
+
+/** @param whole the names of the blocks below this one and of the test, with spaces between them */
+const concurrentTestsNamed = (whole: string, block: JestEntry | undefined): readonly Task[] =>
+  (block?.children ?? []).flatMap((entry) => {
+    if (!entry.children) return entry.concurrent && entry.name === whole ? [entry] : []
+    return whole.startsWith(`${entry.name} `) ? concurrentTestsNamed(whole.slice(entry.name.length + 1), entry) : []
+  })
+
 function inJest(): Running | undefined {
   const symbol = Object.getOwnPropertySymbols(globalThis).find(({ description }) => description === 'JEST_STATE_SYMBOL')
   if (symbol === undefined) return undefined
-  const state = Reflect.get(globalThis, symbol) as
-    | { currentlyRunningTest?: Task | null; testTimeout?: number }
-    | undefined
-  const task = state?.currentlyRunningTest ?? {}
+  const state = Reflect.get(globalThis, symbol) as JestState | undefined
+  const task = callingTest(state?.rootDescribeBlock) ?? state?.currentlyRunningTest ?? {}
   return runningTest(task, task.timeout || state?.testTimeout || USUAL_MS) // to jest 0 is as good as none given
 }
 
