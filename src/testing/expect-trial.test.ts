@@ -137,6 +137,11 @@ test('a failure says what broke, by which steps, where the report is, and which 
   await expect(expectTrial(uncoordinated).toHoldOn(error.tried.schedule, { out })).rejects.toThrow('without the lock')
 })
 
+test('a find is told by its own promise, whatever else breaks on the way', () => {
+  const sought = { invariants: [noReboots], invariant: noReboots.id, runs: 100, timeoutMs: 0, out }
+  return expect(expectTrial(uncoordinated).toHold(sought)).rejects.toThrow(/^✘ VIOLATED {2}m0 did\./)
+})
+
 test('a promise of one’s own is judged beside the others', async () => {
   const own = { invariants: [noReboots], out }
   await expect(expectTrial(reference).toHoldOn(oneReboot, own)).rejects.toThrow('m1 did.')

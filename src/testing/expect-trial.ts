@@ -7,7 +7,7 @@ import { mistakeIn } from '../harness/own/platform.ts'
 import { guardedSim } from '../cli/subject.ts'
 import { hunt } from '../harness/hunt.ts'
 import { type HuntTally, Tally } from '../harness/hunt-tally.ts'
-import { goalsMissed } from '../harness/judge.ts'
+import { goalsMissed, onlyWaits } from '../harness/judge.ts'
 import { runTrialNow, type Tried } from '../harness/trial.ts'
 import type { Platform } from '../machine/platform.ts'
 import { addKinds } from '../schedule/own-kinds.ts'
@@ -16,14 +16,14 @@ import type { Broken, neverJudged, reportOf } from './failure.ts'
 import {
   checked,
   ON_ONE_SCHEDULE,
-  type OnOneSchedule,
   OPTIONS,
   refuseIdle,
   refuseWrongSchedule,
+  type ToHoldOnOptions,
   type ToHoldOptions,
 } from './options.ts'
 import { testTimeMs, USUAL_MS } from './time-limit.ts'
-import { OpenPromises, tooFewRuns, untried, warn } from './untried.ts'
+import { OpenPromises, tooFewRuns, untried, warn, whyOpen } from './untried.ts'
 
 export type { ToHoldOptions }
 
@@ -38,7 +38,7 @@ export interface TrialExpectation {
    * Runs one schedule, such as one that once broke a promise.
    * @throws TrialFailed also where it misses a goal that it expects: it no longer tries what it is kept for
    */
-  readonly toHoldOn: (schedule: Schedule, options?: OnOneSchedule) => Promise<void>
+  readonly toHoldOn: (schedule: Schedule, options?: ToHoldOnOptions) => Promise<void>
 }
 
 /** The test failed: a promise broke, or nothing that was tried says whether one does. */
@@ -65,12 +65,13 @@ export function expectTrial(given: Platform): TrialExpectation {
   }
   const toHoldOn: TrialExpectation['toHoldOn'] = async (schedule, options = {}) => {
     const at = stackBelow(toHoldOn)
-    const { out, timeoutMs, faults, actions, ...own } = checked(options, ON_ONE_SCHEDULE)
+    const { out, timeoutMs, faults, actions, mayWait, ...own } = checked(options, ON_ONE_SCHEDULE)
     addKinds({ faults, actions })
     refuseWrongSchedule(schedule)
     const time = await timeOfTest(timeoutMs)
     const tried = runTrialNow(guardedSim, schedule, platform, own)
-    if (tried.judgement.verdict !== 'holds') throw await failed(platform, { tried, out }, at, time)
+    const isKept = tried.judgement.verdict === 'holds' || (mayWait && onlyWaits(tried.judgement))
+    if (!isKept) throw await failed(platform, { tried, out, ...whyOpen(tried) }, at, time)
     const [missed] = goalsMissed(tried)
     if (missed !== undefined) throw new TrialFailed(`expected ${missed} to be met, and it was not`, tried, at)
     const tally = new Tally()
@@ -132,7 +133,8 @@ async function huntInTime(platform: Platform, options: ToHoldOptions, at: string
   switch (outcome.kind) {
     case 'found': {
       const { minimal, run, flaky } = outcome
-      throw await failed(platform, { tried: minimal, origin: { seed, run, ...(flaky && { flaky }) }, out }, at, time)
+      const origin = { seed, run, invariant: outcome.invariant, ...(flaky && { flaky }) }
+      throw await failed(platform, { tried: minimal, origin, out }, at, time)
     }
     case 'harness-fault':
       throw await failed(platform, { tried: outcome.tried, origin: { seed, run: outcome.run }, out }, at, time)

@@ -8,6 +8,7 @@ import type { Platform } from '../machine/platform.ts'
 import { headline, VERDICT_SIGNS, VERDICT_WORDS } from '../reporting/headline.ts'
 import { leftOpen, NEVER_JUDGED } from '../reporting/left-open.ts'
 import type { Origin, RunResult } from '../reporting/result.ts'
+import { count } from '../reporting/time-words.ts'
 import { describeStep } from '../schedule/words.ts'
 
 export interface Broken {
@@ -58,7 +59,7 @@ export async function reportOf(platform: Platform, broken: Broken, withinMs: num
   return [
     `${VERDICT_SIGNS[verdict]} ${VERDICT_WORDS[verdict].toUpperCase()}  ${headline(result)}`,
     ...(because === undefined ? [] : [because]),
-    `on ${topology.machines.length} machines:`,
+    `on ${count(topology.machines.length, 'machine')}:`,
     ...steps.map((step, index) => `  ${index + 1}. ${describeStep(step)}`),
     ...(written ?? ['The time of the test was up before its report was written.']),
   ].join('\n')

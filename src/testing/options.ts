@@ -6,7 +6,7 @@ import type { Platform } from '../machine/platform.ts'
 import { groupsOf, hasFleet, hasUpdates, type Topology } from '../machine/topology.ts'
 import { QUICK_UPDATES } from '../machine/tuning.ts'
 import { suggestion } from '../runtime/meant.ts'
-import { fields, is, listOf, NUMBER, optional, refuse, TEXT } from '../runtime/shapes.ts'
+import { fields, is, listOf, NUMBER, oneOf, optional, refuse, TEXT } from '../runtime/shapes.ts'
 import type { ScheduleOptions } from '../schedule/arbitrary.ts'
 import { parseStoredSchedule, ScheduleInvalid } from '../schedule/codec.ts'
 import { withFleetTimesIfNeeded } from '../schedule/fleet-arbitrary.ts'
@@ -22,6 +22,11 @@ export interface OnOneSchedule extends OwnPromises, OwnKinds {
   readonly timeoutMs?: number
 }
 
+export interface ToHoldOnOptions extends OnOneSchedule {
+  /** Passes though machines still wait to reboot at the end, as for their window, if all else holds. Absent: that is undecided, and fails. */
+  readonly mayWait?: boolean
+}
+
 export interface ToHoldOptions extends ScheduleOptions, OnOneSchedule {
   /** Stops after so many schedules, and warns where there was time for fewer. Absent: there are as many as there is time for. */
   readonly runs?: number
@@ -31,7 +36,7 @@ export interface ToHoldOptions extends ScheduleOptions, OnOneSchedule {
   readonly invariant?: string
 }
 
-export const ON_ONE_SCHEDULE: Readonly<Record<keyof OnOneSchedule, true>> = {
+const OF_BOTH: Readonly<Record<keyof OnOneSchedule, true>> = {
   out: true,
   timeoutMs: true,
   invariants: true,
@@ -40,8 +45,10 @@ export const ON_ONE_SCHEDULE: Readonly<Record<keyof OnOneSchedule, true>> = {
   actions: true,
 }
 
+export const ON_ONE_SCHEDULE: Readonly<Record<keyof ToHoldOnOptions, true>> = { ...OF_BOTH, mayWait: true }
+
 export const OPTIONS: Readonly<Record<keyof ToHoldOptions, true>> = {
-  ...{ runs: true, seed: true, invariant: true, ...ON_ONE_SCHEDULE },
+  ...{ runs: true, seed: true, invariant: true, ...OF_BOTH },
   ...{ pace: true, topology: true, tuning: true, startsAt: true, apps: true, updates: true, fleet: true, turns: true },
   ...{ units: true, maxSteps: true, limits: true, without: true },
 }
@@ -59,6 +66,7 @@ const TYPES = fields({
   ...{ out: optional(TEXT), startsAt: optional(TEXT), faults: optional(STEPS), actions: optional(STEPS) },
   ...{ topology: optional(TOPOLOGY), tuning: optional(fields({})), limits: optional(fields({})) },
   units: optional(fields({})),
+  mayWait: optional(oneOf(true, false)),
   timeoutMs: optional(is('milliseconds, or 0 for no limit', (ms) => !NUMBER(ms) && Number(ms) >= 0)),
   invariant: optional(is('the id of a promise; those of your own go in invariants: [ … ]', (id) => !TEXT(id))),
 })

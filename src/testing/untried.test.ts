@@ -63,10 +63,42 @@ describe('runs', () => {
     expect(warnings).toEqual([expect.stringMatching(/^1 of 500 schedules .*timeoutMs/)])
   })
 
+  test('that are next to none are warned of, though no number was asked for', async () => {
+    const { runs: _, ...unnumbered } = few
+    await trial.toHold({ ...unnumbered, timeoutMs: 1 })
+    expect(warnings).toEqual([expect.stringMatching(/^only 1 schedule ran, .*timeoutMs/)])
+  })
+
   test('are all made without a limit', async () => {
     expect(await trial.toHold({ ...few, timeoutMs: 0 })).toMatchObject({ runs: 3 })
     expect(warnings).toEqual([])
   })
+})
+
+describe('a schedule at whose end a machine waits for its window', () => {
+  const window = { start: '12:00', length: '1h' }
+  const machines = oneReboot.topology.machines.map((machine) => ({ ...machine, window }))
+  const waits: Schedule = { ...oneReboot, startsAt: '2026-01-05T00:00:00Z', topology: { machines } }
+  const { out } = few
+
+  test('fails, and says how to keep it', () =>
+    expect(trial.toHoldOn(waits, { out })).rejects.toThrow(/UNDECIDED[^]*mayWait: true/))
+
+  test('passes where machines may wait', () => trial.toHoldOn(waits, { out, mayWait: true }))
+
+  test('even then not where something else is undecided', async () => {
+    const failure = trial.toHoldOn(waits, { out, mayWait: true, invariants: mine(() => undecided('cannot say')) })
+    await expect(failure).rejects.toThrow(/UNDECIDED[^]*mine .*cannot say/)
+    await expect(failure).rejects.not.toThrow('mayWait')
+  })
+
+  test('nor where it misses its goal', () => {
+    const kept = { ...waits, expect: { violated: [], goals: ['contended-lock'] } }
+    return expect(trial.toHoldOn(kept, { out, mayWait: true })).rejects.toThrow('expected contended-lock to be met')
+  })
+
+  test('nor by a text that says no', () =>
+    expect(trial.toHoldOn(waits, { out, mayWait: 'false' as never })).rejects.toThrow('options.mayWait is "false"'))
 })
 
 test('a fault of one’s own that never took effect is warned of, unless it is left out', async () => {

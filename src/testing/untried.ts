@@ -1,6 +1,7 @@
 // What a test asked for and did not get, though no promise broke: it must not pass without a word.
 
 import type { HuntTally } from '../harness/hunt-tally.ts'
+import { openBesideWaits } from '../harness/judge.ts'
 import type { Tried } from '../harness/trial.ts'
 import type { Invariant } from '../invariants/invariant.ts'
 import type { OnOneSchedule } from './options.ts'
@@ -34,10 +35,23 @@ export class OpenPromises {
   }
 }
 
+/** Why one schedule fails though the platform may have done right. */
+export function whyOpen({ judgement }: Tried): { readonly because?: string } {
+  if (judgement.verdict !== 'undecided') return {}
+  const [open] = openBesideWaits(judgement)
+  if (open) return judgement.waits ? { because: `${open.invariant} is undecided: ${open.why}` } : {}
+  return { because: 'No promise broke. If it is right that they wait, say so: toHoldOn(schedule, { mayWait: true })' }
+}
+
+/** Fewer say little: even a plain bug may take a dozen. An idle core has time for more in the usual five seconds. */
+const FEWEST_RUNS = 20
+
 export function tooFewRuns({ runs }: HuntTally, asked: number): readonly string[] {
-  if (runs >= asked || Number(asked) === Infinity) return []
+  const isNumbered = Number(asked) !== Infinity
+  if (runs >= (isNumbered ? asked : FEWEST_RUNS)) return []
+  const ran = isNumbered ? `${runs} of ${asked} schedules` : `only ${schedules(runs)}`
   return [
-    `${runs} of ${asked} schedules ran, then the time was up: give the test a longer time-out, and outside jest and vitest say it in timeoutMs`,
+    `${ran} ran, then the time was up: give the test a longer time-out, and outside jest and vitest say it in timeoutMs`,
   ]
 }
 
