@@ -27,6 +27,8 @@ const loaded: Step = {
 }
 const delayed: Step = { ...untimely, when: { on: 'unit.placed', plusMs: 3_600_000 } }
 const disabled: Step = { when, do: 'set-policy', track: 'alpha', policy: { updatesEnabled: false } }
+const mistyped: Step = { when: { at: 500 }, do: 'promote', version: '1.1.1', channel: 'stable' }
+const STABLE = { channel: 'stable' }
 const reboot: Step = { when, do: 'operator-reboot', machine: 'm0' }
 
 function judged(steps: readonly Step[], machine: Partial<MachineSpec> = {}) {
@@ -44,6 +46,7 @@ describe('a run is undecided where nothing happened since', () => {
   test.each<[string, readonly Step[], Partial<MachineSpec>, string]>([
     ['a release was refused', [promoted], {}, 'promote 1.1.0 to beta: There is no version 1.1.0'],
     ['it was, for all that was set up for it', [raised, promoted], {}, 'promote 1.1.0 to beta'],
+    ['it was, and what was published concerned no machine', [publish, mistyped], STABLE, 'There is no version 1.1.1'],
     ['a configuration was', [wrong], {}, 'REBOOT_STRATEGY is one of'],
     ['a trigger did not come', [untimely], {}, NOT_DUE],
     [
@@ -67,6 +70,9 @@ describe('it holds where', () => {
     ['a machine rebooted, whatever failed', [reboot, promoted], {}],
     ['a release was offered, and no machine reboots by itself', [publish, wrong], { strategy: 'off' }],
     ['a release was held back by the policy', [disabled, publish, wrong], {}],
+    ['a release was not offered on another channel', [publish], STABLE],
+    ['a release was not let past a channel', [publish, { ...mistyped, version: '1.1.0' }], STABLE],
+    ['a release was not offered since it is older', [{ ...publish, version: '0.9.0' }, mistyped], {}],
     ['a payload was refused', [{ ...publish, behaviour: 'corrupt' }, wrong], {}],
   ])('%s', (_, steps, machine) => expect(judged(steps, machine).verdict).toBe('holds'))
 

@@ -1,6 +1,6 @@
 import { held, type Invariant, undecided } from './invariant.ts'
 import { eventsAmong, eventsOf } from './history/kinds.ts'
-import { cataloguesOf } from './updates/releases.ts'
+import { cataloguesOf, groupAsked } from './updates/releases.ts'
 import { shutWindows } from './locks/shut-windows.ts'
 import type { View } from './history/view.ts'
 import { waitsOf } from './waits.ts'
@@ -26,12 +26,38 @@ const MOST_SAID = 3
 const inShort = (all: readonly string[]): string =>
   all.length <= MOST_SAID ? all.join('; ') : `${all.slice(0, MOST_SAID).join('; ')}; and ${all.length - MOST_SAID} more`
 
-/** Whether anything happened: a voluntary reboot, a fault that took effect, a unit that ran, or a published release. */
+/** Whether anything happened: a voluntary reboot, a fault that took effect, a unit that ran, or a release was at stake. */
 const isTried = (view: View): boolean =>
   view.reboots.length > 0 ||
   eventsOf(view, 'unit.up').length > 0 ||
   eventsOf(view, 'step.witnessed').some(({ what, verdict }) => what === 'begin' && verdict === 'seen') ||
-  cataloguesOf(view).some(({ catalogue }) => catalogue !== undefined && catalogue.packages.length > 0)
+  isReleaseAtStake(view)
+
+/**
+ * A release stood on a channel that a machine follows, whether or not it was offered there; or the server would not let one that it
+ * has onto a channel. One that only stood where nobody looks puts nothing to the test.
+ */
+function isReleaseAtStake(view: View): boolean {
+  const tracks = new Set([
+    ...view.topology.machines.flatMap(({ channel }) => channel ?? []),
+    ...eventsOf(view, 'update.checked').map(({ track }) => track),
+  ])
+  const refusals = eventsOf(view, 'operator.answered').flatMap(({ refused, does }) =>
+    refused ? [does.split(' ')] : [],
+  )
+  return cataloguesOf(view).some(({ catalogue }) => {
+    if (catalogue === undefined) return false
+    const { channels, packages } = catalogue
+    const followed = new Set([...tracks].map((track) => groupAsked(catalogue, track)?.channel))
+    return (
+      channels.some(({ name, stood }) => followed.has(name) && stood.length > 0) ||
+      refusals.some(
+        (words) =>
+          packages.some(({ version }) => words.includes(version)) && channels.some(({ name }) => words.includes(name)),
+      )
+    )
+  })
+}
 
 const stepsDone = (view: View): number =>
   eventsOf(view, 'operator.answered').filter(({ outcome }) => outcome === 'ok').length +
