@@ -1,3 +1,4 @@
+import { gzipSync } from 'node:zlib'
 import { describe, expect, test } from '@jest/globals'
 import fc from 'fast-check'
 import { textOf, TextUnreadable } from './text.ts'
@@ -59,7 +60,7 @@ describe('what is not UTF-8 is refused, with its line and what it looks like', (
     ['UTF-16 without a mark', utf16('[Service]\n'), /line 1 looks like UTF-16 without a byte-order mark$/],
     ['UTF-32', Buffer.from([0xff, 0xfe, 0, 0, 0x61, 0, 0, 0]), 'saved as UTF-32, expected UTF-8'],
     ['half of UTF-16', utf16('\ufeffab').subarray(0, 5), 'marked as UTF-16, and is not: is the file whole?'],
-    ['no text at all', Buffer.from([0x1f, 0x8b, 8, 0, 0, 0, 0xe9, 0xff]), /line 1 looks like no text$/],
+    ['no text at all', Buffer.from([0x1e, 0x8b, 8, 0, 0, 0, 0xe9, 0xff]), /line 1 looks like no text$/],
     [
       'a file that was cut short',
       Buffer.from('a\né').subarray(0, 3),
@@ -67,3 +68,20 @@ describe('what is not UTF-8 is refused, with its line and what it looks like', (
     ],
   ])('%s', (_, bytes, says) => expect(refusal(bytes)).toMatch(says))
 })
+
+test.each([
+  ['zip', latin1('PK\x03\x04\x14\0\0\0\n\xff')],
+  ['gzip', gzipSync(TEXT)],
+  ['tar', latin1(`${'run/'.padEnd(257, '\0')}ustar\0`)],
+  ['tar', latin1(`${'run/'.padEnd(257, '\0')}ustar  \0`)],
+  ['xz', latin1('\xfd7zXZ\0\0')],
+  ['zstd', latin1('\x28\xb5\x2f\xfd\x04')],
+  ['bzip2', latin1('BZh91AY&SY\xc1')],
+  ['7z', latin1("7z\xbc\xaf'\x1c")],
+])('an archive (%s) is told as one', (kind, bytes) =>
+  expect(refusal(bytes)).toBe(`is an archive (${kind}): unpack it, and name what was in it`),
+)
+
+test.each(['PK is a name\n', 'BZh9\n', `${' '.repeat(257)}ustar is a format\n`])('%j is no archive', (text) =>
+  expect(textOf(Buffer.from(text))).toBe(text),
+)

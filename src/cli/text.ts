@@ -27,12 +27,30 @@ export function textOf(bytes: Uint8Array): string {
   if (begins(bytes, [0xff, 0xfe, 0, 0]) || begins(bytes, [0, 0, 0xfe, 0xff])) {
     throw new TextUnreadable('saved as UTF-32, expected UTF-8')
   }
+  const archive = archiveOf(bytes)
+  if (archive !== undefined) throw new TextUnreadable(`is an archive (${archive}): unpack it, and name what was in it`)
   const marked = MARKED.find(({ mark }) => begins(bytes, mark))
   const text = marked === undefined ? unmarked(bytes) : decoded(bytes.subarray(marked.mark.length), marked)
   return text.includes('\n') ? text : text.replaceAll('\r', '\n')
 }
 
 const begins = (bytes: Uint8Array, mark: readonly number[]): boolean => mark.every((byte, at) => bytes[at] === byte)
+
+/** How archives begin, in hexadecimal. A tar has the name of its first file before its mark. */
+const ARCHIVES = Object.entries({
+  zip: /^504b(?:0304|0506)/,
+  gzip: /^1f8b/,
+  xz: /^fd377a585a00/,
+  zstd: /^28b52ffd/,
+  bzip2: /^425a683.314159265359/,
+  '7z': /^377abcaf271c/,
+  tar: /^.{514}7573746172(?:00|202000)/,
+})
+
+function archiveOf(bytes: Uint8Array): string | undefined {
+  const start = Buffer.from(bytes.subarray(0, LOOKED_AT)).toString('hex')
+  return ARCHIVES.find(([, mark]) => mark.test(start))?.[0]
+}
 
 function decoded(bytes: Uint8Array, { label, name }: Pick<Encoding, 'label' | 'name'>): string {
   try {
