@@ -22,17 +22,23 @@ export interface ReportedViolation {
 }
 
 /**
- * The broken promise by which a run is told. Of a find the one that it was made small for: on the few machines that are left others
- * may break by the way.
+ * The promises in the order in which they are told. Of a find the one that it was made small for is first: on the few machines that
+ * are left others may break by the way.
  */
-export function foremost({ judgement, origin }: RunResult): Pick<ReportedViolation, 'id' | 'says'> | undefined {
-  const broken = judgement.invariants.flatMap(({ id, verdict }) =>
+export const foundFirst = ({ judgement, origin }: RunResult): RunResult['judgement']['invariants'] =>
+  judgement.invariants.toSorted((a, b) => Number(b.id === origin?.invariant) - Number(a.id === origin?.invariant))
+
+/** The broken promise by which a run is told. */
+export function foremost(result: RunResult): Pick<ReportedViolation, 'id' | 'says'> | undefined {
+  const [first] = foundFirst(result).flatMap(({ id, verdict }) =>
     verdict.kind === 'violated' ? [{ id, says: verdict.violation.says }] : [],
   )
-  return broken.find(({ id }) => id === origin?.invariant) ?? broken[0]
+  return first
 }
 
-export function violations({ judgement, events }: RunResult): readonly ReportedViolation[] {
+/** The foremost is the first. */
+export function violations(result: RunResult): readonly ReportedViolation[] {
+  const { judgement, events } = result
   const places = placesOf(events, new Set(namedIn(judgement)))
   const reported = (
     about: Pick<ReportedViolation, 'id' | 'promise' | 'says' | 'at' | 'lasts'>,
@@ -50,7 +56,7 @@ export function violations({ judgement, events }: RunResult): readonly ReportedV
     }
   }
   return [
-    ...judgement.invariants.flatMap(({ id, promise, nature, verdict }) => {
+    ...foundFirst(result).flatMap(({ id, promise, nature, verdict }) => {
       if (verdict.kind !== 'violated') return []
       const { says, at, events: ids } = verdict.violation
       return [reported({ id, promise, says, at, lasts: nature === 'liveness' }, ids)]

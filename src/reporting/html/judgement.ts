@@ -7,6 +7,7 @@ import { shortened } from '../printable.ts'
 import type { RunResult } from '../result.ts'
 import type { StepOutcome } from '../steps.ts'
 import { clock, count } from '../time-words.ts'
+import { foundFirst } from '../violations.ts'
 import { type Child, el } from './element.ts'
 import { eventLink } from './event-link.ts'
 import type { Held } from './history-data.ts'
@@ -47,7 +48,7 @@ export function table(
 export function verdictSection(result: RunResult): VNode {
   const { judgement } = result
   const of = (kind: InvariantVerdict['verdict']['kind']) =>
-    judgement.invariants
+    foundFirst(result)
       .filter(({ verdict }) => verdict.kind === kind)
       .map((invariant) => verdictRow(result, invariant))
   const broken = judgement.assumptions.filter((assumption) => assumption.broken)

@@ -69,7 +69,7 @@ export function page(result: RunResult): VNode {
           : el(
               'p',
               { class: 'muted' },
-              `Not drawn: ${count(diagram.leftOut.length, 'machine')}; those that the violation, a step or a failed update is about come first.`,
+              `Not drawn: ${count(diagram.leftOut.length, 'machine')}. Those that the violation, a step or a failed update is about are the last to be left out.`,
             ),
         legend(
           diagram.tints,

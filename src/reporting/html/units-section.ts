@@ -64,7 +64,7 @@ const more = (left: number, what: string): VNode | null =>
     : el(
         'p',
         { class: 'muted' },
-        `… and ${count(left, 'more unit')}, not ${what}: those that the violation is about, or that did not run when they were to, come first.`,
+        `… and ${count(left, 'more unit')}, not ${what}: those that the violation is about, or that did not run when they were to, are the last to be left out.`,
       )
 
 const byName = (a: UnitLife, b: UnitLife): number => (a.name < b.name ? -1 : 1)
