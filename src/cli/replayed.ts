@@ -2,8 +2,9 @@
 
 import { violatedBy } from '../harness/judge.ts'
 import type { Judgement } from '../invariants/verdict.ts'
+import { reference } from '../machine/reference.ts'
 import type { RunResult } from '../reporting/result.ts'
-import { typed } from './results.ts'
+import { replayOf, typed } from './results.ts'
 import type { StoredRun } from './stored-run.ts'
 
 /** @param hasEnded the run before has a result */
@@ -21,6 +22,23 @@ export function compare(before: StoredRun, now: RunResult, hasEnded: boolean): s
   const bytes = JSON.stringify(before.events) === JSON.stringify(events)
   return `${verdict}, ${bytes ? 'the same history to the byte' : 'another history'}`
 }
+
+/**
+ * In place of a comparison, where all that was played is a schedule.
+ * @param is `edited`: in its run's directory; `beside`: another one of a run there; `alone`: nothing tells of a run
+ */
+export function uncompared(file: string, is: 'edited' | 'beside' | 'alone', typedPlatform: string | undefined): string {
+  const why = {
+    edited: 'differs from the schedule that its run has played',
+    beside: 'has no history of its own',
+    alone: 'is a schedule without its run',
+  }[is]
+  const taken = `, and names no platform; "${reference.name}" was taken, --platform takes another`
+  return `nothing to compare with: ${file} ${why}${is === 'alone' && typedPlatform === undefined ? taken : ''}`
+}
+
+export const editNotPlayed = (file: string): string =>
+  `${file}: differs from the schedule of the stored run, which was played; to play the file: ${replayOf(file)}`
 
 const wordsOf = (judgement: Judgement): string => `${judgement.verdict} ${violatedBy(judgement).join(', ')}`.trim()
 

@@ -1,20 +1,23 @@
 // A run's directory: everything that a run leaves behind, under `reports/runs/<id>` unless told otherwise. It belongs to
-// one run, from before that begins to its end: nobody else writes there, and nothing of an earlier run is left.
+// one run, from before that begins to its end: nobody else writes there, and nothing of an earlier run is left but an
+// edit of its schedule.
 
-import { appendFileSync, closeSync, openSync, writeFileSync } from 'node:fs'
+import { appendFileSync, closeSync, existsSync, openSync, writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { formatLine, type HistoryHeader, historyLines } from '../history/codec.ts'
 import type { Event } from '../history/event.ts'
 import { formats } from '../reporting/formats/index.ts'
+import { printableLine } from '../reporting/printable.ts'
 import type { RunResult } from '../reporting/result.ts'
 import { formatSchedule } from '../schedule/codec.ts'
 import type { Schedule } from '../schedule/schedule.ts'
 import { claim, writing } from './claim.ts'
+import { editIn, KeptEdit, SCHEDULE } from './edited-schedule.ts'
 import { reasonOf, replaceFile } from './replace-file.ts'
 import { runId } from './results.ts'
 import { UNDECIDED } from './run-files.ts'
+import { paint, warn } from './terminal.ts'
 
-const SCHEDULE = 'schedule.json'
 const HISTORY = 'history.jsonl'
 
 /** What a run leaves: how to find it again first, since a disk may be full before the end. Undefined: this run has no such file. */
@@ -70,13 +73,25 @@ class RunDirectory implements Disposable {
   readonly path: string
   readonly #claim: Disposable
   #history: number | undefined
+  #edit: KeptEdit | undefined
 
   constructor(path: string) {
     this.path = path
-    this.#claim = claim(
-      path,
-      FILES.map(([name]) => name),
-    )
+    // before the claim, which clears the directory
+    this.#edit = writing(path, () => {
+      const edit = editIn(path)
+      return edit && new KeptEdit(path, edit)
+    })
+    try {
+      this.#claim = claim(
+        path,
+        FILES.map(([name]) => name),
+      )
+    } catch (error) {
+      if (existsSync(join(path, SCHEDULE))) this.#edit?.drop()
+      else this.#tellOfEdit()
+      throw error
+    }
   }
 
   /** From here on the directory has the schedule, and the history as far as it has come. */
@@ -85,6 +100,7 @@ class RunDirectory implements Disposable {
       this.#history = openSync(join(this.path, HISTORY), 'w')
       appendFileSync(this.#history, formatLine(header))
       writeFileSync(join(this.path, SCHEDULE), formatSchedule(header.schedule))
+      if (this.#edit?.dropIf(header.schedule)) this.#edit = undefined
     })
   }
 
@@ -117,6 +133,14 @@ class RunDirectory implements Disposable {
   [Symbol.dispose](): void {
     this.#close()
     this.#claim[Symbol.dispose]()
+    this.#tellOfEdit()
+  }
+
+  #tellOfEdit(): void {
+    if (this.#edit === undefined) return
+    const says = `${join(this.path, SCHEDULE)}: was edited, and not played; it is kept as ${this.#edit.path}`
+    warn(`${paint.yellow('mind')}     ${printableLine(says)}`)
+    this.#edit = undefined
   }
 
   #close(): void {

@@ -6,18 +6,13 @@ import { headInLine, type ResultHead } from '../reporting/result-codec.ts'
 import { count } from '../reporting/time-words.ts'
 import { UsageError } from './exit.ts'
 import { noSuchPromise } from '../harness/own/promises.ts'
-import { linesOf } from './read-text.ts'
 import { replayOf } from './results.ts'
-import { startsAs } from './run-files.ts'
+import { headLines } from './stored-fields.ts'
 
 /** @param result the file. Where it is no result, there is nothing in its head */
 function headOf(result: string): ResultHead {
   const head = {}
-  if (!startsAs(result, 'result')) return head
-  for (const line of linesOf(result)) {
-    if (line.startsWith('  "events": ')) break
-    Object.assign(head, headInLine(line))
-  }
+  for (const line of headLines(result)) Object.assign(head, headInLine(line))
   return head
 }
 

@@ -70,15 +70,15 @@ describe('the platform of a run', () => {
     )
   })
 
-  test('is that of the run in whose directory a schedule is', async () => {
+  test('is that of the run in whose directory a schedule is', () => {
     const alone = put('schedule.json', formatSchedule(schedule))
-    expect(await platformBeside(alone)).toBeUndefined()
+    expect(platformBeside(alone)).toBeUndefined()
     killed(headerOf({ ...result, platform: 'mine', platformPath: './mine.ts' }))
-    expect(await platformBeside(alone)).toMatchObject({ platform: 'mine', platformPath: './mine.ts' })
+    expect(platformBeside(alone)).toMatchObject({ platform: 'mine', platformPath: './mine.ts' })
   })
 })
 
-test('what a hunt had drawn was on the platform of its find', async () => {
+test('what a hunt had drawn was on the platform of its find', () => {
   killed({ ...headerOf(result), platform: 'mine', platformPath: './mine.ts' })
-  expect(await platformBeside(put('drawn.json', formatSchedule(schedule)))).toMatchObject({ platformPath: './mine.ts' })
+  expect(platformBeside(put('drawn.json', formatSchedule(schedule)))).toMatchObject({ platformPath: './mine.ts' })
 })

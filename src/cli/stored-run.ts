@@ -8,11 +8,13 @@ import { reference } from '../machine/reference.ts'
 import { runOf } from '../reporting/hunted.ts'
 import type { Schedule } from '../schedule/schedule.ts'
 import { UsageError } from './exit.ts'
-import { readHeader, readPartialHistory, readResult } from './files.ts'
+import { readPartialHistory } from './files.ts'
 import { SCHEDULES, startsAs } from './run-files.ts'
 import { loadPlatform, modulePath } from './platforms.ts'
 import { statOf } from './read-text.ts'
 import { typed } from './results.ts'
+import { aboutRunIn } from './stored-fields.ts'
+import { readWholeResult } from './whole-result.ts'
 
 export interface StoredRun {
   readonly schedule: Schedule
@@ -34,7 +36,7 @@ export async function readRun(path: string): Promise<StoredRun | undefined> {
   const names = ['result.json', 'history.jsonl', 'schedule.json']
   const file = isDirectory ? join(path, names.find((name) => existsSync(join(path, name))) ?? 'result.json') : path
   if (/result[^/\\]*\.json$/.test(file) || startsAs(file, 'result')) {
-    const result = await readResult(file)
+    const result = await readWholeResult(file)
     // Before results named the module, the command that they show did.
     const platformPath = result.platformPath ?? / --platform (.+)$/.exec(result.replay)?.[1]
     return { ...runOf(result), ...(platformPath === undefined ? {} : { platformPath }) }
@@ -45,6 +47,19 @@ export async function readRun(path: string): Promise<StoredRun | undefined> {
     throw new UsageError(`${path}: it was worked by hand and killed, so its schedule lacks what was ordered`)
   }
   return { ...header, schedule, events }
+}
+
+/** The run in whose directory a schedule is, by its result or else by its history; undefined: neither can be played again. */
+export async function runBeside(schedule: string): Promise<StoredRun | undefined> {
+  for (const name of ['result.json', 'history.jsonl']) {
+    try {
+      const run = await readRun(join(dirname(schedule), name))
+      if (run) return run
+    } catch (error) {
+      if (!(error instanceof UsageError)) throw error
+    }
+  }
+  return undefined
 }
 
 type OnPlatform = Pick<StoredRun, 'platform' | 'platformPath'>
@@ -66,8 +81,16 @@ export async function platformOf(path: string, { platform, platformPath }: OnPla
 }
 
 /** What a schedule in a run's directory ran on; undefined: it is in none. */
-export async function platformBeside(schedule: string): Promise<OnPlatform | undefined> {
-  const history = join(dirname(schedule), 'history.jsonl')
-  if (!SCHEDULES.includes(basename(schedule)) || !startsAs(history, 'history')) return undefined
-  return readHeader(history)
+export const platformBeside = (schedule: string): OnPlatform | undefined =>
+  SCHEDULES.includes(basename(schedule)) ? aboutRunIn(dirname(schedule)) : undefined
+
+/** What to say where a schedule is run on the reference, and its directory tells of another platform. */
+export function otherPlatform(schedule: string): string | undefined {
+  const { platform = reference.name, platformPath = reference.name } = platformBeside(schedule) ?? {}
+  if (platform === reference.name && platformPath === reference.name) return undefined
+  const module = platformPath === reference.name ? '<its module>' : typed(platformPath)
+  return (
+    `${schedule}: is of a run on the platform "${platform}", and this one was on the reference; ` +
+    `on that platform: npx seatrial run ${typed(schedule)} --platform ${module}`
+  )
 }

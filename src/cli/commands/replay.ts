@@ -2,14 +2,17 @@
 // simulation the same means the same history, to the byte.
 
 import { basename, dirname, join } from 'node:path'
+import { printableLine } from '../../reporting/printable.ts'
+import { editIn, SCHEDULE } from '../edited-schedule.ts'
 import type { ExitCode } from '../exit.ts'
 import { RECORD, runAt, startsAs } from '../run-files.ts'
 import { ownPromises } from '../own-promises.ts'
-import { compare, whyNotAgain } from '../replayed.ts'
+import { compare, editNotPlayed, uncompared, whyNotAgain } from '../replayed.ts'
 import { statOf } from '../read-text.ts'
 import { show } from '../show.ts'
+import { findIn } from '../stored-fields.ts'
 import { refuseWithoutItsPromises, restOfHunt } from '../stored-head.ts'
-import { platformBeside, platformOf, readRun } from '../stored-run.ts'
+import { platformBeside, platformOf, readRun, runBeside } from '../stored-run.ts'
 import { paint, print, warn } from '../terminal.ts'
 import { warnOfUnexpected } from '../unexpected.ts'
 import { runFile, runSchedule, type RunOptions } from './run.ts'
@@ -24,24 +27,38 @@ export async function replayCommand(given: string, options: ReplayOptions): Prom
   if (startsAs(stored, 'container-result')) {
     return (await import('./run-containers.ts')).replayContainers(stored, options)
   }
-  const before = await readRun(path)
+  const schedule = isDirectory ? join(path, SCHEDULE) : path
+  const isOfRun = basename(path) === SCHEDULE
+  const isEdited = isOfRun && editIn(dirname(path)) !== undefined
+  // a schedule that is not there has no edit, and is not taken for its run either
+  const before = isOfRun && !isEdited && statOf(path) ? await runBeside(path) : await readRun(path)
   // whichever file of a run is named, its result says what broke
   const beside = RECORD.has(basename(path)) ? join(dirname(path), 'result.json') : stored
   refuseWithoutItsPromises(beside, await ownPromises())
-  const about = before ?? (await platformBeside(path))
+  const about = before ?? platformBeside(path)
   const platform = options.platform ?? (about && (await platformOf(path, about)))
   const on = platform === undefined ? {} : { platform }
+  const say = (words: string): void => print(`${paint.dim('replay')}   ${words}`)
   if (!before) {
-    const file = isDirectory ? join(path, 'schedule.json') : path
-    return runFile(file, { world: 'sim', ...options, ...on }, { isStored: true })
+    const code = await runFile(schedule, { world: 'sim', ...options, ...on }, { isStored: true })
+    const words = printableLine(uncompared(schedule, isEdited ? 'edited' : about ? 'beside' : 'alone', platform))
+    if (options.json === true) warn(`${paint.yellow('mind')}     ${words}`)
+    else say(words)
+    return code
   }
-  const world = options.world ?? before.world
-  const rest = restOfHunt(runAt(path)) // before the run, which may be written there
-  const { result, written } = await runSchedule(before.schedule, before.id ?? path, { ...options, ...on, world })
+  // a schedule is played in the simulation, wherever it lies
+  const world = options.world ?? (isOfRun ? 'sim' : before.world)
+  const [rest, find] = [restOfHunt(runAt(path)), findIn(beside)] // before the run, which may be written there
+  const played = await runSchedule(before.schedule, before.id ?? path, { ...options, ...on, world })
+  const [result, written] = [{ ...played.result, ...find }, played.written]
   const code = show(result, written, options.json === true)
   if (options.json === true) warnOfUnexpected(result)
-  else print(`${paint.dim('replay')}   ${compare(before, result, statOf(beside) !== undefined)}`)
-  for (const line of whyNotAgain(before, result, dirname(written.report))) warn(`${paint.yellow('mind')}     ${line}`)
+  else say(compare(before, result, statOf(beside) !== undefined))
+  // after the run: one that was written there has said where the edit is now
+  const edited = editIn(runAt(path)) ? [printableLine(editNotPlayed(join(runAt(path), SCHEDULE)))] : []
+  for (const line of [...edited, ...whyNotAgain(before, result, dirname(written.report))]) {
+    warn(`${paint.yellow('mind')}     ${line}`)
+  }
   for (const line of rest) warn(`${paint.yellow('hunt')}     ${line}`)
   return code
 }

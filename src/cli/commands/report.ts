@@ -1,18 +1,21 @@
 // `seatrial report RUN`: shows a stored run again, in any format; of one that was killed, what it had.
 
-import { basename, dirname } from 'node:path'
+import { basename, dirname, isAbsolute, relative, sep } from 'node:path'
+import { pathToFileURL } from 'node:url'
 import type { Command } from 'commander'
 import type { History } from '../../history/codec.ts'
 import { formats } from '../../reporting/formats/index.ts'
+import { linkedFrom } from '../../reporting/html/find-links.ts'
 import { inOrderOfTime } from '../../worlds/docker/observer/write-times.ts'
 import { EXIT, type ExitCode, UsageError } from '../exit.ts'
-import { readKilled, readResult, writeText } from '../files.ts'
+import { readKilled, writeText } from '../files.ts'
 import { replayOf } from '../results.ts'
 import { filesOfRunIn, inRun, RECORD, runAt, startsAs } from '../run-files.ts'
 import { render } from '../show.ts'
 import { judged } from '../judge-again.ts'
 import { ownPromises } from '../own-promises.ts'
 import { print } from '../terminal.ts'
+import { readWholeResult } from '../whole-result.ts'
 
 export interface ReportOptions {
   readonly format: string
@@ -43,19 +46,27 @@ export async function reportCommand(run: string, { format, out }: ReportOptions)
     throw new UsageError(`--out ${out}: is what a run has recorded, expected another file`)
   }
   const stored = inRun(run, 'result.json')
-  const text = startsAs(stored, 'container-result')
+  const report = startsAs(stored, 'container-result')
     ? await (await import('../containers/report.ts')).containerReport(stored, format)
     : await clusterReport(run, format)
+  const text = format === 'html' ? linkedFrom(report, wayBetween(dirname(out ?? '.'), dirname(stored))) : report
   if (out === undefined) print(text.trimEnd())
   else await writeText(out, text)
   return EXIT.holds
+}
+
+/** From one folder to another, as the beginning of a link. No relative way leads to another drive. */
+function wayBetween(from: string, to: string): string {
+  const way = relative(from, to)
+  if (isAbsolute(way)) return `${pathToFileURL(way).href}/`
+  return way === '' ? '' : `${way.split(sep).map(encodeURIComponent).join('/')}/`
 }
 
 async function clusterReport(run: string, format: string): Promise<string> {
   const killed = await readKilled(run)
   const result = killed
     ? judged(run, { ...killed, events: inOrder(killed) }, await ownPromises())
-    : await readResult(run)
+    : await readWholeResult(run)
   // it may have been moved, or downloaded; the JSON is what was stored
   return render(format === 'json' ? result : { ...result, replay: replayOf(runAt(run), result.platformPath) }, format)
 }

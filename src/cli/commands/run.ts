@@ -19,6 +19,7 @@ import { runAt } from '../run-files.ts'
 import { show } from '../show.ts'
 import { refuseTypos } from '../slips.ts'
 import { promiseLacking } from '../stored-head.ts'
+import { otherPlatform } from '../stored-run.ts'
 import { progress } from '../progress.ts'
 import { paint, warn } from '../terminal.ts'
 import { WITH_FLEET } from '../topologies.ts'
@@ -59,10 +60,12 @@ export async function runFile(
   }
   const seeded = options.seed === undefined ? schedule : { ...schedule, seed: options.seed }
   const lacking = promiseLacking(join(runAt(file), 'result.json'), await ownPromises())
+  const other = options.platform === undefined ? otherPlatform(file) : undefined
   const { result, written } = await runSchedule(seeded, file, options)
   const code = show(result, written, options.json === true)
   warnOfUnexpected(result)
   if (lacking !== undefined) warn(`${paint.yellow('mind')}     ${lacking}`)
+  if (other !== undefined) warn(`${paint.yellow('mind')}     ${printableLine(other)}`)
   return code
 }
 

@@ -2,9 +2,10 @@
 
 import type { VNode } from 'preact'
 import { findsWords, findWords, otherFinds } from '../other-finds.ts'
-import type { Find, RunResult } from '../result.ts'
+import type { RunResult } from '../result.ts'
 import { count, spell, thousands } from '../time-words.ts'
 import { el } from './element.ts'
+import { reportLink } from './find-links.ts'
 import { table } from './judgement.ts'
 
 const MOST_NAMES = 200
@@ -48,10 +49,6 @@ export function findsSection(result: RunResult): VNode | null {
     ),
   )
 }
-
-/** A stored result may name any folder: only one below this page is linked. */
-const reportLink = ({ folder = '', invariant }: Find): VNode | string =>
-  /^finds\/[\w-]+$/.test(folder) ? el('a', { href: `${folder}/report.html` }, invariant) : invariant
 
 export function huntSection({ hunt, judgement }: RunResult): VNode | null {
   if (!hunt) return null
