@@ -12,6 +12,7 @@ import { readHistory } from './files.ts'
 import { inRun, runAt, startsAs } from './run-files.ts'
 import { ownPromises } from './own-promises.ts'
 import { resultOf } from './results.ts'
+import { findIn } from './stored-fields.ts'
 import { refuseWithoutItsPromises, restOfHunt } from './stored-head.ts'
 import { colour, paint, print, warn } from './terminal.ts'
 import { warnOfUnexpected } from './unexpected.ts'
@@ -25,7 +26,8 @@ export async function judgeAgain(path: string, options: { readonly json?: boolea
   }
   const own = await ownPromises()
   refuseWithoutItsPromises(inRun(path, 'result.json'), own)
-  const result = judged(path, await readHistory(inRun(path, 'history.jsonl')), own)
+  const history = await readHistory(inRun(path, 'history.jsonl'))
+  const result = { ...judged(path, history, own), ...findIn(inRun(path, 'result.json')) }
   if (options.json === true) {
     print(escapedInJson(JSON.stringify(result.judgement, null, 2)))
     warnOfUnexpected(result)

@@ -11,7 +11,7 @@ import { resultOf } from './results.ts'
 import { headerOf, openDirectory, type Written } from './run-directory.ts'
 import { openWorld, type WorldName, type WorldOptions } from './worlds.ts'
 
-export interface RecordOptions extends WorldOptions {
+export interface RecordOptions extends WorldOptions, Pick<RunResult, 'origin'> {
   readonly schedule: Schedule
   readonly world: WorldName
   readonly platform: LoadedPlatform
@@ -36,7 +36,7 @@ export interface RecordedRun {
 
 /** @throws UsageError when the directory cannot be used; what `runTrial` throws */
 export async function recordRun(options: RecordOptions): Promise<RecordedRun> {
-  const { schedule, world: name, platform, platformPath, out, called, signal, onEvent, orders } = options
+  const { schedule, world: name, platform, platformPath, out, called, signal, onEvent, orders, origin } = options
   const own = await ownPromises()
   const startedAt = new Date()
   const about = { world: name, platform: platform.platform.name, platformPath, directory: out, called, startedAt }
@@ -53,6 +53,6 @@ export async function recordRun(options: RecordOptions): Promise<RecordedRun> {
     onEvent: record,
     ...(orders && { orders }),
   })
-  const result = resultOf(tried, { ...about, wallMs: Date.now() - startedAt.getTime() })
+  const result = resultOf(tried, { ...about, ...(origin && { origin }), wallMs: Date.now() - startedAt.getTime() })
   return { result, written: await directory.write(result) }
 }

@@ -13,6 +13,7 @@ import type { RunResult } from '../../reporting/result.ts'
 import { cluster } from '../../schedule/arbitrary.ts'
 import { formatSchedule } from '../../schedule/codec.ts'
 import type { Schedule } from '../../schedule/schedule.ts'
+import { judgeAgain } from '../judge-again.ts'
 import { reportCommand } from './report.ts'
 
 // V8's flags are the whole process's, and code that was compiled for other tests would be refused after a change.
@@ -83,6 +84,8 @@ test.each(['run', 'run/history.jsonl', 'run/schedule.json'])(
     expect([first, '']).not.toContain(invariant)
     writeFileSync(at('run/result.json'), formatResult({ ...result, origin: { seed: 1, run: 5, invariant } }))
     expect(/^ {2}✘ (\S+)/m.exec(await replay(path))?.[1]).toBe(invariant)
+    expect(/^ {2}✘ (\S+)/m.exec(read('again/summary.txt'))?.[1]).toBe(invariant)
+    expect(/^ {2}✘ (\S+)/m.exec(await said(() => judgeAgain(at(path), {})))?.[1]).toBe(invariant)
   },
 )
 

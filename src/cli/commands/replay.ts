@@ -49,8 +49,7 @@ export async function replayCommand(given: string, options: ReplayOptions): Prom
   // a schedule is played in the simulation, wherever it lies
   const world = options.world ?? (isOfRun ? 'sim' : before.world)
   const [rest, find] = [restOfHunt(runAt(path)), findIn(beside)] // before the run, which may be written there
-  const played = await runSchedule(before.schedule, before.id ?? path, { ...options, ...on, world })
-  const [result, written] = [{ ...played.result, ...find }, played.written]
+  const { result, written } = await runSchedule(before.schedule, before.id ?? path, { ...options, ...on, world }, find)
   const code = show(result, written, options.json === true)
   if (options.json === true) warnOfUnexpected(result)
   else say(compare(before, result, statOf(beside) !== undefined))

@@ -3,6 +3,7 @@
 import { join } from 'node:path'
 import type { Command } from 'commander'
 import { printableLine } from '../../reporting/printable.ts'
+import type { RunResult } from '../../reporting/result.ts'
 import type { Schedule } from '../../schedule/schedule.ts'
 import { withUnits } from '../../schedule/with-units.ts'
 import { PlatformUnfit } from '../../worlds/platform-unfit.ts'
@@ -70,7 +71,12 @@ export async function runFile(
 }
 
 /** Runs a schedule once, and keeps the run. @param called what to call it, where it has no name itself */
-export async function runSchedule(schedule: Schedule, called: string, options: RunOptions): Promise<RecordedRun> {
+export async function runSchedule(
+  schedule: Schedule,
+  called: string,
+  options: RunOptions,
+  find: Pick<RunResult, 'origin'> = {},
+): Promise<RecordedRun> {
   const { world, platform: platformPath, out } = options
   keepTrialsYoung()
   const platform = await loadPlatform(platformPath)
@@ -78,7 +84,7 @@ export async function runSchedule(schedule: Schedule, called: string, options: R
   const line = progress(`running ${called} in ${world}`, options.json === true)
   try {
     return await recordRun({
-      ...{ schedule, world, platform, platformPath, out },
+      ...{ schedule, world, platform, platformPath, out, ...find },
       called: called.replace(/^.*[\\/]/, '').replace(/\.json$/, ''),
       signal: interrupt.signal,
       onProgress: (text) => line.say(text),

@@ -14,7 +14,7 @@ import { capital, clock, count } from '../time-words.ts'
 import { unitNotes } from '../unit-notes.ts'
 import { unitPlaces, unitsSummary } from '../units-summary.ts'
 import { versionsAtEnd } from '../versions.ts'
-import { type ReportedViolation, violations } from '../violations.ts'
+import { foundFirst, type ReportedViolation, violations } from '../violations.ts'
 import type { Format } from './format.ts'
 import { code, fenced, plain, tableOf } from './markdown-text.ts'
 
@@ -69,7 +69,7 @@ function verdicts(result: RunResult): readonly string[] {
   const broken = judgement.assumptions.flatMap(({ id, says, broken: how }) =>
     how ? [[`${VERDICT_SIGNS['harness-fault']} broken`, `${plain(says)} ${code(id)}`, plain(how.why)]] : [],
   )
-  const rows = judgement.invariants.flatMap(({ id, promise, verdict }) => {
+  const rows = foundFirst(result).flatMap(({ id, promise, verdict }) => {
     if (verdict.kind === 'holds') return []
     const how = verdict.kind === 'violated' ? verdict.violation.says : verdict.why
     return [[`${VERDICT_SIGNS[verdict.kind]} ${verdict.kind}`, `${plain(promise)} ${code(id)}`, plain(how)]]
