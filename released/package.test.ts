@@ -94,9 +94,10 @@ describe('installed from the tarball', () => {
     const program = join(release, 'program.ts')
     project.write(program, sampleOf(release, 'program.ts'))
     const tsc = join(root, 'node_modules/@typescript/native/bin/tsc')
-    await project.run(
+    const read = await project.run(
       'node',
       tsc,
+      '--listFiles',
       '--strict',
       '--noEmit',
       '--module',
@@ -107,6 +108,8 @@ describe('installed from the tarball', () => {
       'node',
       program,
     )
+    // these bring several releases of Node's types with them, which clash where packages are not laid out flat
+    expect(read).not.toMatch(/dockerode|ssh2/)
     const [, held, all] = /^(\d+) of (\d+)$/m.exec(await project.run('node', program)) ?? []
     expect(Number(all)).toBeGreaterThan(80)
     expect(held).toBe(all)

@@ -1,4 +1,6 @@
 // The public surface: what a test of one's own needs to put a platform through trials, by name.
+// Its types need `AsyncDisposable`, which those of Node bring whatever a project's target is.
+/// <reference types="node" preserve="true" />
 
 export type { Action, Answered } from './actions/action.ts'
 export type { Applied, Fault, Observation } from './faults/fault.ts'

@@ -2,10 +2,6 @@
 // chose.
 
 import type { MachineId } from '../../../history/event.ts'
-import { APP_PORT, ETCD_CLIENT_PORT, FLEET_API_PORT, UPDATES_DIRECT_PORT } from '../in-container/config.ts'
-import { isMember } from '../provisioning/machine-options.ts'
-import type { Pods } from '../provisioning/pods.ts'
-import type { SupportPods } from './support-servers.ts'
 
 export interface MachineAddresses {
   readonly id: MachineId
@@ -27,17 +23,4 @@ export interface Addresses {
   readonly updates?: string
   /** Where the gateway is, for a `PortForwarder`. Only where machines run units. */
   readonly gateway?: string
-}
-
-export function addressesOf(pods: Pods, { updates, gateway }: Pick<SupportPods, 'updates' | 'gateway'>): Addresses {
-  const machines = [...pods.values()].map((pod) => ({
-    id: pod.spec.id,
-    ...(isMember(pod.spec) && { etcd: pod.url(ETCD_CLIENT_PORT) }),
-    ...(pod.spec.fleet && { fleet: pod.url(FLEET_API_PORT), app: pod.url(APP_PORT) }),
-  }))
-  return {
-    machines,
-    ...(updates && { updates: updates.pod.url(UPDATES_DIRECT_PORT) }),
-    ...(gateway && { gateway: gateway.url }),
-  }
 }
