@@ -32,6 +32,11 @@ const lines = text.trimEnd().split('\n')
 describe('histories as text', () => {
   test('a history is read back as it was written', () => expect(parseHistory(text)).toEqual({ header, events }))
 
+  test('also with a byte-order mark and CRLF; what is no text is refused, with how to get one', () => {
+    expect(parseHistory(`\uFEFF${text.replaceAll('\n', '\r\n')}`)).toEqual({ header, events })
+    expect(() => parseHistory(Buffer.from(text) as never)).toThrow("readFileSync(path, 'utf8')")
+  })
+
   test('ids that are made up when they are asked for are the same, and those that cannot be are kept', () => {
     const read = (written: readonly Event[]) =>
       readLines(formatHistory({ header, events: written }).split('\n'), { derivedIds: true }).events

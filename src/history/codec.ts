@@ -3,6 +3,7 @@
 
 import { z } from 'zod'
 import { JsonInvalid, parseJson } from '../runtime/json.ts'
+import { fileText } from '../runtime/shapes.ts'
 import { withDerivedId } from './derived-id.ts'
 import type { Event } from './event.ts'
 import { factSchema } from './fact-schema.ts'
@@ -53,10 +54,10 @@ const TOGETHER = 1_000
 export const formatLine = (line: HistoryHeader | Event): string => `${JSON.stringify(line)}\n`
 
 /**
- * Reads a whole history.
+ * Reads a whole history, which may begin with a byte-order mark.
  * @throws HistoryInvalid
  */
-export const parseHistory = (text: string): History => readLines(text.split('\n'))
+export const parseHistory = (text: string): History => readLines(fileText(text, parseHistory).split('\n'))
 
 /**
  * Reads a history line by line, so that a long one need not be in memory twice.

@@ -5,7 +5,7 @@ import type { z } from 'zod'
 import { membersOf, type Topology } from '../machine/topology.ts'
 import { refusedByEtcd } from '../machine/tuning.ts'
 import { JsonInvalid, parseJson } from '../runtime/json.ts'
-import { is, refuse } from '../runtime/shapes.ts'
+import { fileText } from '../runtime/shapes.ts'
 import { clusterFileSchema, scheduleOf, wrongGroup } from './cluster-file.ts'
 import { MOST_STEPS, type Schedule, scheduleSchema, type Step, stepProblems, stepSchema } from './schedule.ts'
 import { MOST_MACHINES } from './setting-schema.ts'
@@ -16,15 +16,12 @@ export class ScheduleInvalid extends Error {
   readonly code = 'SCHEDULE_INVALID'
 }
 
-const FILE_TEXT = is("JSON as a text, such as readFileSync(path, 'utf8')", (text) => typeof text === 'string')
-
 /**
  * Reads a schedule from JSON text, which may begin with a byte-order mark.
  * @throws ScheduleInvalid
  */
 export function parseSchedule(text: string): Schedule {
-  refuse('parseSchedule: text', FILE_TEXT(text), parseSchedule)
-  const schedule = parseStoredSchedule(text.replace(/^\uFEFF/, ''))
+  const schedule = parseStoredSchedule(fileText(text, parseSchedule))
   const why = membersOf(schedule.topology).length > 0 ? refusedByEtcd(schedule.tuning) : undefined
   if (why !== undefined) throw new ScheduleInvalid(`tuning.electionMs: ${why}`)
   return schedule
