@@ -7,6 +7,7 @@ import type { OwnPromises } from '../harness/judge.ts'
 import { addKinds, type OwnKinds } from '../schedule/own-kinds.ts'
 import { UsageError } from './exit.ts'
 import { checkedPromises } from '../harness/own/promises.ts'
+import { whyUnloadable } from './unloadable.ts'
 
 export type Config = OwnPromises & OwnKinds
 
@@ -22,8 +23,7 @@ export async function ownPromises(folder = '.'): Promise<OwnPromises> {
   if (name === undefined) return {}
   const file = join(folder, name)
   const loaded = (await import(pathToFileURL(file).href).catch((cause: unknown) => {
-    const why = cause instanceof Error ? (cause.message.split('\n')[0] ?? '') : String(cause)
-    throw new UsageError(`${file}: cannot be loaded (${why})`, { cause })
+    throw new UsageError(`${file}: cannot be loaded ${whyUnloadable(cause)}`, { cause })
   })) as { readonly default?: unknown }
   const config = loaded.default
   if (typeof config !== 'object' || config === null) {

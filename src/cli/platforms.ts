@@ -9,6 +9,7 @@ import { reference } from '../machine/reference.ts'
 import { UsageError } from './exit.ts'
 import { checkedPieces } from '../harness/own/pieces.ts'
 import { guardProcess } from './subject.ts'
+import { whyUnloadable } from './unloadable.ts'
 
 export interface LoadedPlatform {
   readonly platform: Platform
@@ -24,19 +25,13 @@ export function modulePath(path: string): string {
   return existsSync(today) ? today : today.replace(PLANTED, SEEDED)
 }
 
-/** What Node says of `import` and `export` beside a package.json as `npm init` writes it. */
-const TAKEN_FOR_COMMONJS = /^(?:Cannot use import statement outside a module|Unexpected token 'export')/
-const AS_MODULES = 'Node takes it for CommonJS: type `npm pkg set type=module`, or let its name end in .mts'
-
 /** @param path of a module; absent, or the reference's name: the reference */
 export async function loadPlatform(path: string | undefined): Promise<LoadedPlatform> {
   if (path === undefined || path === reference.name) return { platform: reference }
   const module = modulePath(path)
   using _held = guardProcess()
   const loaded = (await untilLoaded(import(pathToFileURL(module).href)).catch((cause: unknown) => {
-    const why = cause instanceof Error ? (cause.message.split('\n')[0] ?? '') : String(cause)
-    const remedy = TAKEN_FOR_COMMONJS.test(why) ? `; ${AS_MODULES}` : ''
-    throw new UsageError(`${path}: cannot be loaded as a platform (${why})${remedy}`, { cause })
+    throw new UsageError(`${path}: cannot be loaded as a platform ${whyUnloadable(cause)}`, { cause })
   })) as { readonly default?: unknown }
   if (!isPlatform(loaded.default)) throw new UsageError(`${path}: its default export ${NO_PLATFORM}`)
   const mistake = mistakeIn(loaded.default)

@@ -9,7 +9,6 @@ import { printableLine } from '../../reporting/printable.ts'
 import type { RunResult } from '../../reporting/result.ts'
 import { HuntsOverlap, joinShares, mismatchesIn, unequalRunsIn } from '../../reporting/shares.ts'
 import { EXIT, exitOf, type ExitCode, UsageError } from '../exit.ts'
-import { readResult } from '../files.ts'
 import { OF_A_RUN } from '../run-files.ts'
 import { writeHunt } from '../hunt-directory.ts'
 import { huntsIn } from '../hunting/hunts-in.ts'
@@ -19,6 +18,7 @@ import { runId } from '../results.ts'
 import { openDirectory } from '../run-directory.ts'
 import { show, showFiles } from '../show.ts'
 import { paint, warn } from '../terminal.ts'
+import { readWholeResult } from '../whole-result.ts'
 
 export interface MergeOptions {
   readonly out?: string
@@ -78,13 +78,13 @@ function joinedFrom(hunts: readonly Hunted[], lost: readonly string[]): Hunted {
 
 /** @throws UsageError where it is no hunt's. @param lost gets the finds that cannot be read */
 async function readHunt(path: string, lost: string[]): Promise<Hunted> {
-  const shown = await readResult(path)
+  const shown = await readWholeResult(path)
   const { hunt } = shown
   if (!hunt) throw new UsageError(`${path}: is no result of a hunt`)
   const folders = (hunt.finds ?? []).flatMap(({ folder }) => folder ?? [])
   const runs = [runOf(shown)]
   for (const folder of folders) {
-    await readResult(join(path, folder)).then(
+    await readWholeResult(join(path, folder)).then(
       (run) => runs.push(run),
       (error: unknown) => lost.push(reasonIn(error)),
     )
