@@ -9,6 +9,7 @@ import { type CommandLine, containerOf, detaches, isEngineClient, startsContaine
 import { type RunningContainer, runningContainers } from './engine.ts'
 import { processesOfContainer, processesOfUnit } from './cgroups.ts'
 import { type Listening, listeningOf } from './listening-ports.ts'
+import { isPreparing, scriptOf } from './preparing.ts'
 import { reachablePorts } from './reachable-ports.ts'
 
 /** By what is known that it answers, or why it does not; undefined: it has no port, health check or notification to tell. */
@@ -50,6 +51,8 @@ export async function checkApp({
   const attached = commands.filter((command) => !detaches(command))
   const container = isContainer ? containerOf(attached, await runningContainers(), startedAt) : undefined
   const spec = specOf(apps, unit, [...commands.flat(), ...(container ? namesOfImage(container.image) : [])])
+  const scripts = (): readonly string[] => pids.map((pid, index) => scriptOf(pid, commands[index] ?? []))
+  const isOnItsWay = (): boolean => commands.some(startsContainer) || (!notified && isPreparing(commands, scripts))
   const answering = async (): Promise<Answering> => {
     if (spec?.check !== undefined)
       return (await check(spec.check)) ? { by: 'its check' } : { silent: 'its check fails' }
@@ -58,7 +61,7 @@ export async function checkApp({
         ? { by: 'its health check' }
         : { silent: `its container is ${container.health}` }
     }
-    if (!container && commands.some(startsContainer)) return { silent: 'its container does not run yet' }
+    if (!container && isOnItsWay()) return { silent: 'its container does not run yet' }
     const expected = spec?.port === undefined ? (container?.published ?? appPorts(commands)) : [spec.port]
     const listening = container
       ? listeningOf(processesOfContainer(container.id)).filter(({ local }) => !local)

@@ -22,3 +22,18 @@ test.each([
   await watched
   expect(told).toEqual(expected)
 })
+
+test.each([
+  ['a daemon', false, false],
+  ['a job, which is not there to answer,', true, undefined],
+])('whether %s answers before it ever has is told as it matters', async (_, isJob, expected) => {
+  const told: (Answers | undefined)[] = []
+  const monitor = new AppMonitor({
+    ...{ machine: 'm0', apps: { 'a.service': { check: 'false' } }, say: () => {} },
+    check: () => Promise.resolve(false),
+    answers: (_unit, answers) => void told.push(answers),
+  })
+  const app = { process: '1.1', group: '', startedAt: 0, notified: false, isJob }
+  await monitor.watch('a.service', () => (told.length < 2 ? app : undefined))
+  expect(told).toEqual(['not-seen', expected, undefined])
+})

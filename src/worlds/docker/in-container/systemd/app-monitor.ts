@@ -17,6 +17,8 @@ export interface AppMonitorOptions extends Pick<AppCheckOptions, 'apps' | 'check
 /** A main process, and the state of its unit at the time of a check. */
 export interface App extends Pick<AppCheckOptions, 'group' | 'startedAt' | 'notified'> {
   readonly process: string
+  /** Of a oneshot. It is to end, and would never take back that it is silent, as while its image is pulled. */
+  readonly isJob?: boolean
 }
 
 const SOON_MS = 20
@@ -53,7 +55,7 @@ export class AppMonitor {
       const said: Answering = answering ?? (hasAnswered ? { silent: 'it listens on no port any more' } : undefined)
       hasAnswered ||= isAnswer(said)
       if (said && isAnswer(said) !== isAnswer(last)) this.#say(unit, process, said, reached())
-      const answers = said && isAnswer(said)
+      const answers = now.isJob && !hasAnswered ? undefined : said && isAnswer(said)
       if (answers !== told) this.#options.answers(unit, (told = answers))
       last = said
       waitMs = isAnswer(last) ? ANSWERS_MS : Math.min(LATE_MS, waitMs * 1.1)

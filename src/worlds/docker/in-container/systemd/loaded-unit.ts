@@ -41,8 +41,8 @@ export class LoadedUnit {
   answers: Answers | undefined
   /** Its cgroup; undefined: it has had no process yet. */
   group: string | undefined
-  /** It is of a type that tells systemd when it is ready. */
-  notifies = false
+  /** Of a service: its `Type=`, once systemd has told it. */
+  type: string | undefined
   /** The file from which it was last started. */
   #startedFrom: ReadFile | undefined
   /** It has stopped, but some process of it is still alive. */
@@ -66,7 +66,7 @@ export class LoadedUnit {
     const { LoadState: load, ActiveState: active, SubState: sub, ControlGroup: group, Type: type } = properties
     const groupBefore = this.group
     if (typeof group === 'string' && group !== '') this.group = group
-    if (type !== undefined) this.notifies = type === 'notify'
+    if (type !== undefined) this.type = textOf(type)
     const [before, ran] = [this.state, this.#runs]
     this.state = {
       load: load === undefined ? before.load : (LOAD[textOf(load)] ?? 'error'),

@@ -49,8 +49,9 @@ export class UnitRecorder implements UnitObserver {
     if (group === undefined || !this.#processes.running(unit.name)) return
     void this.#apps.watch(unit.name, () => {
       const process = this.#processes.running(unit.name)
-      const notified = unit.notifies && unit.state.active === 'active'
-      return process && { process: process.id, startedAt: process.startedAt / 1_000, group, notified }
+      const notified = unit.type === 'notify' && unit.state.active === 'active'
+      const isJob = unit.type === 'oneshot'
+      return process && { process: process.id, startedAt: process.startedAt / 1_000, group, notified, isJob }
     })
   }
 
