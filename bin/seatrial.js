@@ -18,6 +18,7 @@ if (inCheckout) {
   await import('../scripts/bootstrap.js')
 } else if (isNewEnough(process.versions.node)) {
   modules.enableCompileCache() // what Node has compiled it keeps for the next run
+  if (process.env.SEATRIAL_LAUNCHER) await import('./end-with-launcher.js')
   await import('../dist/cli/main.js')
 } else {
   await runWithNewerNode()
@@ -49,7 +50,8 @@ async function runWithNewerNode() {
     process.exitCode = 2
     return
   }
-  const env = { ...process.env, SEATRIAL_NODE_TRIED: '1' } // that one may be old as well: try once
+  // that one may be old as well: try once
+  const env = { ...process.env, SEATRIAL_NODE_TRIED: '1', SEATRIAL_LAUNCHER: String(process.pid) }
   const child = spawn(node, [fileURLToPath(import.meta.url), ...process.argv.slice(2)], { stdio: 'inherit', env })
   const forward = (signal) => {
     // a terminal sends Ctrl-C to the whole foreground group, so the child has it already

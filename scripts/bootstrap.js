@@ -54,8 +54,13 @@ function npmCommand(npmArgs) {
 async function handOver(file, fileArgs) {
   const node = join(modules, 'node', 'bin', process.platform === 'win32' ? 'node.exe' : 'node')
   // what Node has stripped of its types and compiled it keeps there for the next run
-  const env = { NODE_COMPILE_CACHE: join(modules, '.cache', 'node'), ...process.env }
-  const child = spawn(node, [file, ...fileArgs], { stdio: 'inherit', env })
+  const env = {
+    NODE_COMPILE_CACHE: join(modules, '.cache', 'node'),
+    ...process.env,
+    SEATRIAL_LAUNCHER: String(process.pid),
+  }
+  const watch = new URL('../bin/end-with-launcher.js', import.meta.url).href
+  const child = spawn(node, ['--import', watch, file, ...fileArgs], { stdio: 'inherit', env })
   const forward = (signal) => {
     // a terminal sends Ctrl-C to the whole foreground group, so the child has it already
     if (signal !== 'SIGINT' || !process.stdin.isTTY) child.kill(signal)
