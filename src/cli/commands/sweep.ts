@@ -14,7 +14,8 @@ export async function sweepCommand({ after }: { readonly after?: number }): Prom
   const { findEngine } = await import('../../worlds/docker/engine/find-engine.ts')
   const { sweep, sweepImages } = await import('../../worlds/docker/cleanup/sweep.ts')
   const { retryFor } = await import('../../worlds/docker/engine/time-limits.ts')
-  while (after !== undefined && isThere(after)) await pause(LOOK_EVERY_MS)
+  const { thisProcess } = await import('../../worlds/docker/cleanup/run-labels.ts')
+  while (after !== undefined && thisProcess().startOf(after) !== undefined) await pause(LOOK_EVERY_MS)
   const sweepAll = async (): Promise<string> => {
     const engine = await findEngine()
     const { containers, networks, volumes, unsettled = [] } = await sweep(engine)
@@ -24,13 +25,4 @@ export async function sweepCommand({ after }: { readonly after?: number }): Prom
   }
   print(after === undefined ? await sweepAll() : await retryFor(PATIENCE_MS, sweepAll))
   return EXIT.holds
-}
-
-function isThere(pid: number): boolean {
-  try {
-    process.kill(pid, 0)
-    return true
-  } catch {
-    return false
-  }
 }

@@ -1,3 +1,7 @@
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { readFileSync } from 'node:fs'
+import { setImmediate as turn } from 'node:timers/promises'
 import { describe, expect, test } from '@jest/globals'
 import {
   HOST_LABEL,
@@ -66,4 +70,21 @@ describe('whether the run that made a thing lives', () => {
     expect(isLive(runLabels('r'), me.nowMs, { ...me, pid: me.pid + 1 })).toBe(true)
     expect(isLive(runLabels('r'), me.nowMs, me)).toBe(false)
   })
+})
+
+const onLinux = process.platform === 'linux' ? test : test.skip
+
+onLinux('a process that was killed has ended, though its parent has not asked how', async () => {
+  const parent = spawn('sh', ['-c', 'sleep 60 & echo $!; exec sleep 60'])
+  try {
+    const pid = Number(String(await once(parent.stdout, 'data')))
+    const stat = (of: number | undefined): string => readFileSync(`/proc/${of}/stat`, 'utf8')
+    while (!stat(parent.pid).includes('(sleep)')) await turn() // the shell would ask
+    expect(thisProcess().startOf(pid)).toBeGreaterThan(0)
+    process.kill(pid, 'SIGKILL')
+    while (!stat(pid).includes(') Z ')) await turn()
+    expect(thisProcess().startOf(pid)).toBeUndefined()
+  } finally {
+    parent.kill()
+  }
 })

@@ -79,8 +79,10 @@ function startOf(pid: number): number | undefined {
     if (codeOf(error) !== 'EPERM') return undefined // someone else's process, then
   }
   try {
-    // the 22nd field, in hundredths of a second after boot; the second may hold blanks, so count after its parenthesis
-    const ticks = Number(readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ').at(-1)?.split(' ')[19])
+    // the second field may hold blanks, so count after its parenthesis
+    const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ').at(-1)?.split(' ') ?? []
+    if (fields[0] === 'Z' || fields[0] === 'X') return undefined // it has ended, and its parent has not asked how
+    const ticks = Number(fields[19]) // the 22nd, in hundredths of a second after boot
     const upSeconds = Number(readFileSync('/proc/uptime', 'utf8').split(' ')[0])
     const started = Date.now() - upSeconds * 1_000 + ticks * 10
     return Number.isFinite(started) ? started : 0
