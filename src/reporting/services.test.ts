@@ -1,4 +1,6 @@
 import { describe, expect, test } from '@jest/globals'
+import { encodeUnitState } from '../fleet/registry/codecs.ts'
+import { stateKey } from '../fleet/registry/keys.ts'
 import type { Event } from '../history/event.ts'
 import { presencesOf } from './presence.ts'
 import { SampleFleet } from './sample-daemons.ts'
@@ -64,6 +66,55 @@ describe('a service', () => {
       'db.service: none of 1 ever ran',
       'web@.service: at most 2 of 3 answered',
     ])
+  })
+})
+
+describe('a service that has never answered', () => {
+  const unit = 'worker.service'
+  function says(fleet: SampleFleet, at: number, more: { silent?: true; early?: true }): void {
+    const state = { unit, machine: 'm0', load: 'loaded', active: 'active', sub: 'running', hash: '', launched: true }
+    const value = encodeUnitState({ ...state, ...more })
+    fleet.history.add(at, 'store', { kind: 'store.put', key: stateKey(unit, 'm0'), value, revision: at })
+  }
+  /** It is started, and soon after its machine says that it is silent, as it does while an image is pulled. */
+  function pulls(fleet: SampleFleet, at: number, ms?: number): void {
+    fleet.start(at, unit, 'm0')
+    says(fleet, at + 1600, { silent: true })
+    if (ms !== undefined) says(fleet, at + ms, {})
+  }
+  const submitted = (): SampleFleet => {
+    const fleet = new SampleFleet()
+    fleet.submit(0, unit, FILE)
+    return fleet
+  }
+
+  test('has not run if it was silent from its start to its end', () => {
+    const fleet = submitted()
+    pulls(fleet, 1000)
+    fleet.history.add(15_000, 'world', {
+      kind: 'unit.down',
+      machine: 'm0',
+      unit,
+      process: 'p1',
+      how: 'exited with 127',
+    })
+    expect(words(until(fleet, 20_000))).toEqual(['worker.service: none of 1 ever came up'])
+  })
+
+  test('nor while its machine had not looked yet, however long that took', () => {
+    const fleet = submitted()
+    fleet.start(1000, unit, 'm0')
+    says(fleet, 2600, { early: true })
+    says(fleet, 9000, { silent: true })
+    expect(words(until(fleet, 20_000))).toEqual(['worker.service: none of 1 ever came up'])
+  })
+
+  test('runs from when its silence ends, each time', () => {
+    const fleet = submitted()
+    pulls(fleet, 1000, 9000)
+    fleet.history.add(12_000, 'world', { kind: 'machine.off', machine: 'm0', why: 'power-cut' })
+    pulls(fleet, 13_000, 4000)
+    expect(words(until(fleet, 20_000))).toEqual(['worker.service: 1 of 1 ran 50 % of the time, at times none'])
   })
 })
 

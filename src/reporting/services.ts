@@ -11,6 +11,8 @@ export interface Service {
   /** A unit, or the template of its instances. */
   readonly name: string
   readonly answers: boolean
+  /** An instance was started, and silent to its end: its container never ran, or nothing in it answered. */
+  readonly stuck: boolean
   /** The most that were to run at once. */
   readonly wanted: number
   /** The most that were there at once. */
@@ -32,9 +34,14 @@ export function servicesOf(presences: readonly Presence[], end: number): readonl
   return [...services].map(([name, instances]) => ({
     name,
     answers: instances.some(({ answers }) => answers),
+    stuck: instances.some((each) => each.there.length > 0 && spansOf(each).length === 0),
     ...timesOf(instances, end),
   }))
 }
+
+/** A process that waits for its container is not there for anybody. */
+const spansOf = ({ life, answers, there }: Presence): readonly AvailableSpan[] =>
+  answers ? there : there.flatMap((copy) => life.silences.without(copy))
 
 function timesOf(instances: readonly Presence[], end: number): Pick<Service, 'wanted' | 'most' | 'since'> {
   let [wanted, missing, before] = [0, 0, 0]
@@ -70,9 +77,9 @@ function changesOf(instances: readonly Presence[], end: number): readonly (reado
     change[field] += by
     changes.set(at, change)
   }
-  for (const { life, there } of instances) {
-    const wanted = joined(life.wanted, end)
-    const spans = { wanted, missing: gapsIn(wanted, joined(there, end), end) }
+  for (const instance of instances) {
+    const wanted = joined(instance.life.wanted, end)
+    const spans = { wanted, missing: gapsIn(wanted, joined(spansOf(instance), end), end) }
     for (const field of ['wanted', 'missing'] as const) {
       for (const { from, to } of spans[field]) {
         add(from, field, 1)
@@ -84,8 +91,8 @@ function changesOf(instances: readonly Presence[], end: number): readonly (reado
 }
 
 /** `2 of 2 answered 98.7 % of the time, never fewer than 1` */
-export function serviceWords({ answers, wanted, most, since }: Service): string {
-  const did = answers ? 'answered' : 'ran'
+export function serviceWords({ answers, stuck, wanted, most, since }: Service): string {
+  const did = answers ? 'answered' : stuck && since === undefined ? 'came up' : 'ran'
   if (since === undefined) return most === 0 ? `none of ${wanted} ever ${did}` : `at most ${most} of ${wanted} ${did}`
   const { share, fewest } = since
   if (share === 1) return `${wanted} of ${wanted} ${did} all the time`
@@ -103,7 +110,7 @@ export interface Return {
 }
 
 export function returnsOf(events: readonly Event[], presences: readonly Presence[]): readonly Return[] {
-  const units = presences.map(({ there }) => new UnitAvailability(there))
+  const units = presences.map((presence) => new UnitAvailability(spansOf(presence)))
   return events.flatMap((event) => {
     if (event.kind !== 'reboot.started') return []
     const { machine, at } = event

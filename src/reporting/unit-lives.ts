@@ -1,10 +1,11 @@
 // What became of each unit: which machine it was scheduled to, where copies of it ran, and what the engine said of it last.
 // Read from what the store took and what the world saw; only the reasons are the engine's own.
 
-import { JOBS, type JobPart } from '../fleet/registry/keys.ts'
+import { JOBS, type JobPart, STATES } from '../fleet/registry/keys.ts'
 import { parseKey } from '../fleet/registry/parse-key.ts'
 import type { Event, EventOf, MachineId } from '../history/event.ts'
 import { machineOf } from './sources.ts'
+import { Silences } from './unit-silences.ts'
 
 /** Times in milliseconds; without `to`: until the history ends. `index`: place of the event that began it. */
 export interface Lasting {
@@ -40,6 +41,7 @@ export type EngineWord = EventOf<'unit.placed' | 'unit.displaced' | 'unit.unplac
 export interface UnitLife {
   readonly name: string
   readonly copies: readonly CopyRun[]
+  readonly silences: Pick<Silences, 'without'>
   readonly changing: readonly Changing[]
   readonly scheduled: readonly Standing[]
   readonly claims: readonly Standing[]
@@ -69,9 +71,10 @@ export function unitLives(events: readonly Event[]): ReadonlyMap<string, UnitLif
     switch (event.kind) {
       case 'store.put':
       case 'store.deleted': {
-        if (!event.key.startsWith(JOBS)) return
+        if (!event.key.startsWith(JOBS) && !event.key.startsWith(STATES)) return
         const subject = parseKey(event.key)
         if (subject?.kind === 'job') lifeOf(subject.name).stored(subject.part, event, index)
+        else if (subject?.kind === 'state') lives.get(subject.unit)?.published(subject.machine, event)
         return
       }
       case 'unit.up':
@@ -103,6 +106,7 @@ type Open<T extends Lasting> = T & { to?: number; how?: string; ended?: Standing
 class Life implements UnitLife {
   readonly name: string
   readonly copies: Open<CopyRun>[] = []
+  readonly silences = new Silences()
   readonly changing: Open<Changing>[] = []
   readonly scheduled: Open<Standing>[] = []
   readonly claims: Open<Standing>[] = []
@@ -118,6 +122,8 @@ class Life implements UnitLife {
   /** Where its start has ended well, and only its `ExecStop=` may be left to run. */
   readonly #worked = new Set<MachineId>()
   readonly #moving = new Map<MachineId, Open<Changing>>()
+  /** By its id in the registry, the machine that has shown the unit last. */
+  readonly #shownBy = new Map<MachineId, MachineId>()
 
   constructor(name: string) {
     this.name = name
@@ -143,6 +149,10 @@ class Life implements UnitLife {
     }
   }
 
+  published(id: MachineId, event: EventOf<'store.put' | 'store.deleted'>): void {
+    this.silences.stored(this.#shownBy.get(id) ?? id, event)
+  }
+
   up({ machine, process, at, unit }: EventOf<'unit.up'>, index: number): void {
     const copy: Open<CopyRun> = { unit, machine, from: at, index }
     this.copies.push(copy)
@@ -158,6 +168,7 @@ class Life implements UnitLife {
   /** A machine that goes off ends all that runs on it. */
   off(machine: MachineId, at: number): void {
     for (const [key, copy] of this.#running) if (copy.machine === machine) this.#end(key, at, `${machine} went off`)
+    this.silences.end(machine, at)
     this.states.delete(machine)
     this.#worked.delete(machine)
     this.#latest.delete(machine)
@@ -166,6 +177,7 @@ class Life implements UnitLife {
 
   shown(event: EventOf<'unit.state'>, index: number): void {
     const machine = machineOf(event.source)
+    this.#shownBy.set(event.machine, machine)
     if (event.active === 'active' && (event.sub === 'exited' || !this.name.endsWith('.service')))
       this.#remain(machine, event.at, index)
     else this.#end(processKey(machine, NO_PROCESS), event.at, event.active)

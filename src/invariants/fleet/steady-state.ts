@@ -13,7 +13,7 @@ import { answeringOf, canAnswer } from './serving.ts'
 import type { View } from '../history/view.ts'
 import { conditionOf } from '../rules/conditions.ts'
 import { isSilent } from './silence.ts'
-import { noPlaceWords, whyNotRun } from './why-not-run.ts'
+import { noPlaceWords, silentWords, whyNotRun } from './why-not-run.ts'
 import { allWithoutPlace, fitsNoCluster, isUnplaceable } from './without-place.ts'
 
 /**
@@ -108,7 +108,7 @@ function whyNotSteady(view: View, unit: Unit): string {
   const time = activeTimesOf(view)
     .get(unit.name)
     ?.find(({ from }) => from.at === ran)
-  if (time) return `${time.end ? 'ran' : 'runs'} on ${time.from.machine} and has not answered`
+  if (time) return time.end ? `ran on ${time.from.machine} and has not answered` : silentWords(time.from.machine, unit)
   return `${whyNotRun(view, unit.name)}${unmet(view, unit)}`
 }
 

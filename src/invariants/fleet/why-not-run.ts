@@ -1,7 +1,8 @@
 // Why a unit has not run, in the words of whoever knows: systemd, the machine's agent, or the engine that found no place.
 
 import { whyNot } from '../../fleet/placement/explain.ts'
-import type { EventOf } from '../../history/event.ts'
+import type { Unit } from '../../fleet/unit.ts'
+import type { EventOf, MachineId } from '../../history/event.ts'
 import { eventsOf } from '../history/kinds.ts'
 import type { View } from '../history/view.ts'
 import { shutsOut } from '../rules/ties.ts'
@@ -35,7 +36,7 @@ export function whyNotRun(view: View, unit: string, stay?: Stay): string {
   if (task) return `has not run: ${task.machine} could not ${task.task} it (${task.why})`
   const ended = last('unit.down')
   if (ended && isOwnEnd(ended)) return `ended by itself on ${ended.machine}: ${ended.how}`
-  if (shown?.active === 'active') return `runs on ${shown.machine} and has not answered`
+  if (shown?.active === 'active') return silentWords(shown.machine, unitOf(view, unit, shown.hash))
   if (ended && stay) return `was stopped on ${ended.machine}, as with a unit that it is bound to, and not started again`
   if (ended) return `was stopped on ${ended.machine} before it had run or answered`
   if (shown && shown.load !== 'not-found') {
@@ -46,6 +47,12 @@ export function whyNotRun(view: View, unit: string, stay?: Stay): string {
   if (homeless) return `has not run: no machine can take it (${reasons(homeless.why)})`
   // the engine says nothing of global units
   return `has not run: ${allWithoutPlace(view, [unit]).length > 0 ? noPlaceWords(view, unit) : 'no machine was to run it'}`
+}
+
+/** A machine says of both that they are silent: of a container whose image is still pulled, and of one that runs and does not listen. */
+export function silentWords(machine: MachineId, unit: Unit | undefined): string {
+  const hasContainer = unit?.options.some(({ name, value }) => name === 'ExecStart' && /\bdocker\s/.test(value))
+  return `runs on ${machine}${hasContainer ? ', but its container does not run yet or' : ' and'} has not answered`
 }
 
 /** By the registry in the end. */
