@@ -202,3 +202,31 @@ test('of many machines that reboot at once a few are named', () => {
   const steps = Array.from({ length: 40 }, (_, index) => ask(`app-${index + 1}`, 0))
   expect(verdictOf('never-all-rebooting', steps, { groups })).toMatchObject(saying(/^All 40 .{100,250} and 35 more\.$/))
 })
+
+const noteOf = (about: string, steps: readonly object[], more: object = {}) =>
+  unitNotes(tried(steps, more).recording.events).find((note) => note.about === about)?.says
+
+test.each([
+  ['User=shop', 'taken to have its account on the machine: User=shop (web.service)'],
+  ['User=root\nGroup=%p', 'taken to have its account on the machine: Group=web (web.service)'],
+  ['SupplementaryGroups=0 ops', 'taken to have its account on the machine: SupplementaryGroups=ops (web.service)'],
+  ['User=1000', undefined],
+  ['User=shop\nUser=', undefined],
+  ['User=shop\nDynamicUser=yes', undefined],
+])('what is assumed of a unit with %j is said', (lines, says) => {
+  expect(noteOf('assumed', [start('web.service', `/usr/bin/app --port 80\n${lines}`)])).toBe(says)
+})
+
+test('a container does not run while its image is pulled', () => {
+  const worker = [start('worker.service', '/usr/bin/docker run --rm worker')]
+  const endless = { apps: { worker: { pullMs: 36_000_000 } } }
+  expect(noteOf('services', worker, endless)).toBe('worker.service: none of 1 ever came up')
+  expect(verdictOf('steady-state', worker, endless)).toMatchObject({
+    why: expect.stringMatching(
+      /^worker.service runs on app-\d, but its container does not run yet or has not answered$/,
+    ),
+  })
+  expect(noteOf('services', worker, { apps: { worker: { pullMs: 20_000 } } })).toBe(
+    'worker.service: 1 of 1 ran all the time',
+  )
+})

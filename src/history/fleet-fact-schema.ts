@@ -73,5 +73,6 @@ export const FLEET_FACTS = [
     unit: id,
     program: z.string(),
     isGuard: z.literal(true).optional(),
+    isAccount: z.literal(true).optional(),
   }),
 ] as const

@@ -141,4 +141,6 @@ export type ServiceFact =
       readonly program: string
       /** It is a command that guards a start, and is taken to let that go on. */
       readonly isGuard?: true | undefined
+      /** It is a setting such as `User=shop`, and the machine is taken to have that account. */
+      readonly isAccount?: true | undefined
     }

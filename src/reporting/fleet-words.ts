@@ -60,5 +60,7 @@ export function fleetWords(event: EventOf<FleetKind>): string {
   }
 }
 
-export const assumptionWords = ({ isGuard, program }: EventOf<'unit.assumed'>): string =>
-  `${isGuard ? 'taken to pass what only its real machine can tell' : 'taken for an app that runs'}: ${program}`
+export function assumptionWords({ isGuard, isAccount, program }: EventOf<'unit.assumed'>): string {
+  if (isAccount) return `taken to have its account on the machine: ${program}`
+  return `${isGuard ? 'taken to pass what only its real machine can tell' : 'taken for an app that runs'}: ${program}`
+}

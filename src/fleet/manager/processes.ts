@@ -27,6 +27,8 @@ export interface Command {
   readonly environment: Readonly<Record<string, string>>
   /** It has more variables, from a file of which nothing is known: those stand in its arguments as they were written. */
   readonly hasOtherVariables?: boolean | undefined
+  /** The users and groups that its machine must have, as settings: `User=shop`. */
+  readonly accounts?: readonly string[] | undefined
 }
 
 /** What the host knows a process by; never used twice on one machine's boot. */

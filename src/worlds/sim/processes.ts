@@ -26,6 +26,8 @@ export interface ProcessObserver extends DetachedObserver {
   assumed?(unit: UnitName, program: string): void
   /** A command before or after its start would have failed, by a guess: it is taken to end well. */
   letPass?(unit: UnitName, command: string): void
+  /** A simulated machine has no users or groups: it is taken to have this one. */
+  hasAccount?(unit: UnitName, account: string): void
 }
 
 /** What processes find around them. */
@@ -150,6 +152,7 @@ export class SimProcesses {
 
   #start(command: Command, reply: Reply): void {
     const { argv, environment, hasOtherVariables, oneshot, role, startsBy, unit } = command
+    for (const account of command.accounts ?? []) this.#observer.hasAccount?.(unit, account)
     const heard = { notifies: false }
     const notifies = (): void => void (heard.notifies = true)
     const [path = ''] = argv

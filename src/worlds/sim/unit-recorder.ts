@@ -12,7 +12,11 @@ export function unitRecorder(
 ): ProcessObserver {
   /** Processes that have answered. */
   const answering = new Set<string>()
-  const assume = (unit: string, program: string, more?: { readonly isGuard: true }): void => {
+  const assume = (
+    unit: string,
+    program: string,
+    more?: { readonly isGuard: true } | { readonly isAccount: true },
+  ): void => {
     const what = `${unit} ${program}`
     if (assumed.has(what)) return
     assumed.add(what)
@@ -39,6 +43,7 @@ export function unitRecorder(
       world.record({ kind: 'unit.detached-ended', machine, unit, container, code }),
     assumed: (unit, program) => assume(unit, program),
     letPass: (unit, command) => assume(unit, command, { isGuard: true }),
+    hasAccount: (unit, account) => assume(unit, account, { isAccount: true }),
   }
 }
 

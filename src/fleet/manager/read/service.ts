@@ -5,6 +5,7 @@
 // are without effect on what a trial can see.
 
 import type { ProcessRole, Signal } from '../processes.ts'
+import { accountsOf } from './accounts.ts'
 import { BadSetting, type CommandLine, commandLines } from './command-line.ts'
 import { type Ends, endsOf, NO_ENDS, signalNamed } from './ends.ts'
 import type { Settings } from './settings.ts'
@@ -28,6 +29,8 @@ export interface Service {
   readonly environment: Readonly<Record<string, string>>
   /** Read at every start, and they count for more. */
   readonly environmentFiles: readonly { readonly path: string; readonly mayBeMissing: boolean }[]
+  /** The users and groups that its machine must have, as settings: `User=shop`. */
+  readonly accounts: readonly string[]
   readonly restart: RestartPolicy
   readonly restartMs: number
   /** After these ends of its main process it is never started again by itself, after those always. */
@@ -84,6 +87,7 @@ export function readService(settings: Settings, expand: Expand, defaults: Servic
     commands,
     environment: readEnvironment(settings, expand),
     environmentFiles: readEnvironmentFiles(settings, expand),
+    accounts: accountsOf(settings, expand),
     restart: settings.oneOf('Service', 'Restart', RESTARTS) ?? 'no',
     restartMs: settings.span('Service', 'RestartSec') ?? RESTART_MS,
     restartNever: list('RestartPreventExitStatus'),

@@ -204,6 +204,7 @@ export class ServiceStart {
     const argv = expandedArgv(command, environment, hasOtherVariables)
     const what = {
       ...{ unit: around.name, hash, role, argv, environment, hasOtherVariables },
+      accounts: service.accounts,
       oneshot: service.type === 'oneshot',
       startsBy: isDaemon ? STARTS_BY[service.type] : undefined,
     }
