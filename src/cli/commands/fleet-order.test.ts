@@ -27,6 +27,7 @@ test.each<[ActionStep]>([
   [{ do: 'submit-unit', machine, unit, file }],
   [{ do: 'load-unit', machine, unit, file }],
   [{ do: 'start-unit', machine, unit, file }],
+  [{ do: 'submit-unit', machine, unit, file: '' }],
   [{ do: 'load-unit', machine, unit }],
   [{ do: 'start-unit', machine, unit }],
   [{ do: 'unload-unit', machine, unit }],

@@ -41,3 +41,21 @@ test('so is what is in a file, which is text wherever that will do', async () =>
   writeFileSync(file, '{ "updatesEnabled": false }\n')
   expect(await ordered('set-policy', `policy=@${file}`)).toMatchObject({ policy: { updatesEnabled: false } })
 })
+
+test.each(['submit-unit', 'load-unit', 'start-unit'])(
+  'the path of a file is not taken for its text by %s',
+  async (step) => {
+    await expect(playCommand(step, ['file=u/a.service'], { at: 'http://127.0.0.1:1' })).rejects.toThrow(
+      '"file=u/a.service" is not the text of a unit file, expected file=@u/a.service',
+    )
+    const file = '[Service]\nExecStart=/usr/bin/app'
+    expect(await ordered(step, `file=${file}`)).toEqual({ do: step, file })
+  },
+)
+
+test('nor by configure, whose text may be a single line', async () => {
+  await expect(playCommand('configure', ['text=package.json'], { at: 'http://127.0.0.1:1' })).rejects.toThrow(
+    'expected text=@package.json',
+  )
+  expect(await ordered('configure', 'text=GROUP=beta')).toMatchObject({ text: 'GROUP=beta' })
+})

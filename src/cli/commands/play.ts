@@ -1,5 +1,6 @@
 // `seatrial play`: orders one step of a cluster that is up, an action of people or a fault, and says what came of it.
 
+import { existsSync } from 'node:fs'
 import type { Command } from 'commander'
 import { z } from 'zod'
 import { printableLine } from '../../reporting/printable.ts'
@@ -34,6 +35,7 @@ export async function playCommand(
   { at }: { readonly at: string },
 ): Promise<ExitCode> {
   const schema = await schemaOf(step)
+  for (const field of fields) refuseBarePath(step, field)
   const body = JSON.stringify({ do: step, ...Object.fromEntries(fields.map((field) => fieldOf(field, schema))) })
   const url = URL.canParse(at) ? new URL('/steps', at) : undefined
   if (url?.protocol !== 'http:') throw new UsageError(`"${at}" is no URL, expected http://host:port`)
@@ -48,6 +50,17 @@ export async function playCommand(
   if ('error' in reply.data) throw new UsageError(printableLine(reply.data.error))
   print(printableLine(reply.data.says))
   return reply.data.done ? EXIT.holds : EXIT.violated
+}
+
+/** Where the `@` is forgotten, the cluster would take the path for the file's text, and the step would stay in its run. */
+function refuseBarePath(step: string, field: string): void {
+  const [, name, line] = /^(\w+)=([^@\n][^\n]*)$/.exec(field) ?? []
+  if (line === undefined) return
+  // no unit file has only one line; an update.conf may
+  const isUnit = name === 'file' && ['submit-unit', 'load-unit', 'start-unit'].includes(step)
+  if (!isUnit && !(step === 'configure' && name === 'text' && existsSync(line))) return
+  const expected = `${name}=@${line.startsWith('[') ? 'PATH' : line}`
+  throw new UsageError(`"${field}" is not the text of a ${isUnit ? 'unit file' : 'file'}, expected ${expected}`)
 }
 
 /** What the fields of a kind of step are. Of one that only the cluster knows nothing is said. */
