@@ -123,6 +123,16 @@ describe('how fleetctl is typed', () => {
     expect(await typed(['ssh'])).toEqual({ exit: 1, out: '', err })
   })
 
+  test('whatever flags follow it', async () => {
+    const err = 'fleetctl: unknown command "journal"; seatrial fleetctl --help lists them\n'
+    expect(await typed(['journal', '-f', 'a@1'])).toEqual({ exit: 1, out: '', err })
+  })
+
+  test('an unknown flag before the command is wrong usage', async () => {
+    const err = expect.stringMatching(/unknown option '--endpont'.*--endpoint/s)
+    expect(await typed(['--endpont', 'list-units'])).toEqual({ exit: 2, out: '', err })
+  })
+
   test.each([
     ['list-units', '--bogus'],
     ['list-units', 'a'],

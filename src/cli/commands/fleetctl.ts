@@ -52,6 +52,7 @@ const THIS_TERMINAL: FleetctlTerminal = {
 export function fleetctlCommands(command: Command, ending: Ending, terminal = THIS_TERMINAL): void {
   for (const option of GLOBAL_FLAGS()) command.addOption(fromEnvironment(option, ENVIRONMENT))
   command.argument('[command]').usage('[options] <command>').allowExcessArguments().addHelpText('after', USAGE)
+  command.allowUnknownOption() // the flags of a command that is not here are not what is wrong
   command.helpCommand(true).action(ending(async (name?: string) => none(command, name, terminal)))
   for (const verb of VERBS) addVerb(command, verb, ending, terminal)
   const shell = new Argument('<shell>').choices(SHELLS)
@@ -74,6 +75,8 @@ export function fleetctlCommands(command: Command, ending: Ending, terminal = TH
 }
 
 async function none(command: Command, name: string | undefined, terminal: FleetctlTerminal): Promise<CtlExit> {
+  // a flag before any command: commander refuses it, and says which one may be meant
+  if (name !== undefined && /^-[^\d]/.test(name)) command.allowUnknownOption(false).parse([name], { from: 'user' })
   if (name !== undefined) return unknownCommand(name, terminal)
   command.outputHelp()
   return CTL_EXIT.ok
