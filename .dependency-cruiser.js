@@ -231,7 +231,8 @@ export default {
         'A package of devDependencies is not there once this is installed from the registry, but for optional ones that users add.',
       severity: 'error',
       from: { path: '^src/', pathNot: LEFT_OUT },
-      to: { dependencyTypes: ['npm-dev'], dependencyTypesNot: ['npm-peer'] },
+      // a reference to the types of `node` would be taken for the package of that name
+      to: { dependencyTypes: ['npm-dev'], dependencyTypesNot: ['npm-peer'], pathNot: '^node_modules/@types/node/' },
     },
     {
       name: 'no-cycles',
