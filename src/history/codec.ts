@@ -2,8 +2,7 @@
 // one event a line. A file without its last line was cut short, and is told as such.
 
 import { z } from 'zod'
-import { JsonInvalid, parseJson } from '../runtime/json.ts'
-import { fileText } from '../runtime/shapes.ts'
+import { fileText, JsonInvalid, parseJson } from '../runtime/json.ts'
 import { withDerivedId } from './derived-id.ts'
 import type { Event } from './event.ts'
 import { factSchema } from './fact-schema.ts'
@@ -57,7 +56,7 @@ export const formatLine = (line: HistoryHeader | Event): string => `${JSON.strin
  * Reads a whole history, which may begin with a byte-order mark.
  * @throws HistoryInvalid
  */
-export const parseHistory = (text: string): History => readLines(fileText(text, parseHistory).split('\n'))
+export const parseHistory = (text: string): History => readLines(fileText(text, 'parseHistory').split('\n'))
 
 /**
  * Reads a history line by line, so that a long one need not be in memory twice.

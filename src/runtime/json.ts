@@ -8,6 +8,13 @@ export class JsonInvalid extends Error {
 /** How deep lists and objects may be nested: code that walks through values recurses as deep. */
 export const MAX_DEPTH = 100
 
+/** What was read from a file, without the byte-order mark that `readFileSync` leaves in it. */
+export function fileText(text: unknown, caller: string): string {
+  if (typeof text === 'string') return text.replace(/^\uFEFF/, '')
+  const what = ArrayBuffer.isView(text) ? 'bytes' : `of type ${typeof text}`
+  throw new TypeError(`${caller}: text is ${what}, expected JSON as a text, such as readFileSync(path, 'utf8')`)
+}
+
 /** @throws JsonInvalid */
 export function parseJson(text: string): unknown {
   const deep = tooDeepAt(text, MAX_DEPTH)

@@ -107,13 +107,6 @@ export function refuse(name: string, found: Wrong | undefined, caller: Callable)
   throw error
 }
 
-/** What was read from a file, without the byte-order mark that `readFileSync` leaves in it. */
-export function fileText(text: string, caller: Callable): string {
-  const wrong = is("JSON as a text, such as readFileSync(path, 'utf8')", (given) => typeof given === 'string')(text)
-  refuse(`${caller.name}: text`, wrong, caller)
-  return text.replace(/^\uFEFF/, '')
-}
-
 /** Of what a function has returned, which no stack shows any more. */
 export const returnedWrong = (what: string, { path, why }: Wrong): string =>
   `${path === '' ? what : `its ${path.slice(1)}`} ${why}`

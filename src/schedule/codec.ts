@@ -4,8 +4,7 @@
 import type { z } from 'zod'
 import { membersOf, type Topology } from '../machine/topology.ts'
 import { refusedByEtcd } from '../machine/tuning.ts'
-import { JsonInvalid, parseJson } from '../runtime/json.ts'
-import { fileText } from '../runtime/shapes.ts'
+import { fileText, JsonInvalid, parseJson } from '../runtime/json.ts'
 import { clusterFileSchema, scheduleOf, wrongGroup } from './cluster-file.ts'
 import { MOST_STEPS, type Schedule, scheduleSchema, type Step, stepProblems, stepSchema } from './schedule.ts'
 import { MOST_MACHINES } from './setting-schema.ts'
@@ -21,7 +20,7 @@ export class ScheduleInvalid extends Error {
  * @throws ScheduleInvalid
  */
 export function parseSchedule(text: string): Schedule {
-  const schedule = parseStoredSchedule(fileText(text, parseSchedule))
+  const schedule = parseStoredSchedule(fileText(text, 'parseSchedule'))
   const why = membersOf(schedule.topology).length > 0 ? refusedByEtcd(schedule.tuning) : undefined
   if (why !== undefined) throw new ScheduleInvalid(`tuning.electionMs: ${why}`)
   return schedule
