@@ -33,7 +33,7 @@ onUnix.each([
   [['SIGTERM', 'SIGHUP'], 'SIGHUP'],
 ])('a program that listens for %j gets %s when its launcher is killed', async (signals, expected) => {
   const launcher = launch(`
-    const work = setTimeout(() => console.log('went on'), 4000)
+    const work = setTimeout(() => console.log('went on'), 60000)
     for (const signal of ${JSON.stringify(signals)}) process.on(signal, () => (console.log(signal), clearTimeout(work)))
     console.error('at work')`)
   const said = text(launcher.stdout)

@@ -5,7 +5,7 @@
 
 import { MARK } from '../../machine/conf/written.ts'
 
-export const hasHeader = (text: string): boolean => /^#cloud-config[^\S\n]*(?:\n|$)/.test(text)
+const hasHeader = (text: string): boolean => /^#cloud-config[^\S\n]*(?:\n|$)/.test(text)
 
 /** Whether it has a section that no other kind of config has. */
 export const hasCloudSections = (value: unknown): boolean =>
