@@ -1,5 +1,5 @@
 import type { Snapshot } from '../../fleet/snapshot.ts'
-import { claimsOn, fencedOf, placeOf, registeredAt } from './by-subject.ts'
+import { claimsOn, fencedOf, placeOf, registeredAt, statesOn } from './by-subject.ts'
 import { goesDown } from './going-down.ts'
 import { CLOCK_SLACK_MS, heardBy } from '../history/clock-slack.ts'
 import { held, type Invariant, violated } from '../invariant.ts'
@@ -49,8 +49,18 @@ function holdsClaim(view: View, stop: Stop): boolean {
   return since.findLast(({ snapshot }) => snapshot.claims.get(unit) !== machine) === undefined
 }
 
-/** When the machine's fleet joined last before this process came up. */
-const joinedAt = (view: View, { up, machine }: Stop): number => registeredAt(view, machine, up.at) ?? 0
+/** When the machine's fleet joined last before this process was asked for. A start that takes long may outlast a session. */
+const joinedAt = (view: View, stop: Stop): number => registeredAt(view, stop.machine, restedAt(view, stop)) ?? 0
+
+/** When the unit was last shown at rest before the process came up: its start was ordered no earlier. */
+function restedAt(view: View, stop: Stop): number {
+  const states = statesOn(view, placeOf(stop))
+  for (let shown = states.lastUntil(stop.up.at); shown; shown = states.lastBefore(shown.at)) {
+    const atOnce = [...states.between(shown.at, shown.at)]
+    if (atOnce.some(({ active }) => active === 'inactive' || active === 'failed')) return shown.at
+  }
+  return stop.up.at
+}
 
 /** What was in force when the machine joined, and what has been said since. */
 const versionsBetween = (view: View, from: number, until: number): RegistryVersions =>
