@@ -6,9 +6,8 @@
 import { isMap, isNode, isScalar } from 'yaml'
 import { closestName } from '../../runtime/meant.ts'
 import { UsageError } from '../exit.ts'
-import type { documentOf } from '../yaml.ts'
+import type { Parsed } from './fields.ts'
 
-type Parsed = ReturnType<typeof documentOf>
 type Path = readonly (string | number)[]
 
 /** By the path of each section: its fields, or those of the entries of its list. */
