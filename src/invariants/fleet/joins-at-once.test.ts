@@ -8,11 +8,17 @@ const AT_ONCE = 200
 const LATE = 2500
 
 /** m1 boots when everything has been mended, and is in the registry after so long. */
-function returns(afterMs: number, meanwhile: (story: FleetStory) => unknown = () => {}, isInStorm = false): string {
+function returns(
+  afterMs: number,
+  meanwhile: (story: FleetStory) => unknown = () => {},
+  isInStorm = false,
+  before: typeof meanwhile = () => {},
+): string {
   const story = new FleetStory().lead('m0')
   for (const machine of ['m0', 'm2']) story.say('store', { kind: 'store.member', machine, health: 'up' })
   story.say('store', { kind: 'store.leader', leader: 'm0', term: 1 })
   const settles = (): FleetStory => story.phase('heal').phase('settle')
+  before(story)
   story.off('m1', 'power-cut').expire('m1')
   if (!isInStorm) settles()
   story.back('m1')
@@ -42,6 +48,15 @@ describe('joins-at-once', () => {
     const reboots = (story: FleetStory) =>
       story.tell('m1', { kind: 'reboot.started', machine: 'm1', group: '', strategy: 'reboot', revision: null })
     expect([cut, reboots].map((meanwhile) => returns(LATE, meanwhile, true))).toEqual(['holds', 'holds'])
+  })
+
+  test('a host that is short of processors is the reason, in the storm too, but not one that was so long before', () => {
+    const starved = { kind: 'machine.starved', machine: 'm0', waitedMs: 800, ofMs: 1000 } as const
+    const now = (story: FleetStory) => story.tell('m0', starved)
+    expect([returns(LATE, now), returns(LATE, now, true)]).toEqual(['holds', 'holds'])
+    expect(returns(LATE, undefined, true, (story) => [now(story), story.wait(60_000)])).toMatch(
+      /^The fleet of m1 began/,
+    )
   })
 
   test.each<[string, (story: FleetStory) => unknown]>([

@@ -1,6 +1,7 @@
 import { hasFleet } from '../../machine/topology.ts'
 import type { EventOf } from '../../history/event.ts'
 import { held, type Invariant, violated } from '../invariant.ts'
+import { isStarved } from '../history/calm.ts'
 import { eventsAmong, eventsOf } from '../history/kinds.ts'
 import { leavesFrom } from '../history/leaving.ts'
 import { revokedBetween } from '../history/revocations.ts'
@@ -73,11 +74,11 @@ function isBetweenFaults(view: View, start: Start, until: number): boolean {
   )
 }
 
-/** The store was not all there, the machine went off again, or another has its name. */
+/** The host was short of processors, the store was not all there, the machine went off again, or another has its name. */
 function isDisturbed(view: View, { source, at }: Start, until: number): boolean {
   const machine = toldBy({ source })
   const isMeanwhile = (event: { readonly at: number }): boolean => event.at >= at && event.at <= until
-  if (eventsOf(view, 'store.leader').some(isMeanwhile)) return true
+  if (isStarved(view, at, until) || eventsOf(view, 'store.leader').some(isMeanwhile)) return true
   if (eventsOf(view, 'store.leader').findLast((event) => event.at < at)?.leader === null) return true
   const others = eventsOf(view, 'store.member').filter((event) => event.machine !== machine)
   if (others.some(isMeanwhile)) return true

@@ -30,6 +30,18 @@ export const disturbedSince = (view: View, from: number, until: number): number 
     ...[...disturbances(view).around(until, from), ...revokedBetween(view, from, until)].map((each) => each.from),
   )
 
+/** Did the host leave a machine waiting for its processors between two instants? All share them, and so does the store. */
+export const isStarved = (view: View, from: number, until: number): boolean =>
+  starvations(view).some((each) => each.from <= until && from <= each.until)
+
+const starvations = memoised((view): readonly Disturbance[] => {
+  const { callTimeoutMs } = view.tuning
+  return eventsOf(view, 'machine.starved').map(({ at, ofMs }) => ({
+    from: at - ofMs - callTimeoutMs,
+    until: at + callTimeoutMs,
+  }))
+})
+
 const TELLING = [
   ...(['step.applied', 'step.witnessed'] as const),
   ...([
@@ -45,7 +57,7 @@ const TELLING = [
 ]
 
 const disturbances = memoised((view): Spans<Disturbance> => {
-  const all: Disturbance[] = []
+  const all = [...starvations(view)]
   const open = new Map<string, Disturbance>()
   const set = ({ what, begins }: Turn, at: number): void => {
     const known = open.get(what)
@@ -62,10 +74,6 @@ const disturbances = memoised((view): Spans<Disturbance> => {
   for (const { id, spare } of view.topology.machines) if (spare !== true) set({ what: id, begins: true }, 0)
   // the last look of a witness is when a fault is over
   const faults = new Map(eventsOf(view, 'step.witnessed').map(({ step, id }) => [step, id]))
-  const { callTimeoutMs } = view.tuning
-  for (const { at, ofMs } of eventsOf(view, 'machine.starved')) {
-    all.push({ from: at - ofMs - callTimeoutMs, until: at + callTimeoutMs })
-  }
   for (const off of eventsOf(view, 'machine.off')) {
     if (off.why === 'shutdown') all.push({ from: leavesFrom(view, off), until: off.at })
   }
