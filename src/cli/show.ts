@@ -9,10 +9,10 @@ import { exitOf, type ExitCode } from './exit.ts'
 import type { Written } from './run-directory.ts'
 import { colour, paint, print, warn } from './terminal.ts'
 
-export function render(result: RunResult, format: string): string {
+export function render(result: RunResult, format: string, wayToRun = ''): string {
   const found = formats.find(({ id }) => id === format)
   if (!found) throw new Error(`there is no format "${format}"`)
-  return found.render(result, { colour: colour && format === 'terminal' })
+  return found.render(result, { colour: colour && format === 'terminal', wayToRun })
 }
 
 /** Prints a run and where its files are; returns the exit code of its verdict. */

@@ -5,7 +5,6 @@ import { pathToFileURL } from 'node:url'
 import type { Command } from 'commander'
 import type { History } from '../../history/codec.ts'
 import { formats } from '../../reporting/formats/index.ts'
-import { linkedFrom } from '../../reporting/html/find-links.ts'
 import { inOrderOfTime } from '../../worlds/docker/observer/write-times.ts'
 import { EXIT, type ExitCode, UsageError } from '../exit.ts'
 import { readKilled, writeText } from '../files.ts'
@@ -46,10 +45,9 @@ export async function reportCommand(run: string, { format, out }: ReportOptions)
     throw new UsageError(`--out ${out}: is what a run has recorded, expected another file`)
   }
   const stored = inRun(run, 'result.json')
-  const report = startsAs(stored, 'container-result')
+  const text = startsAs(stored, 'container-result')
     ? await (await import('../containers/report.ts')).containerReport(stored, format)
-    : await clusterReport(run, format)
-  const text = format === 'html' ? linkedFrom(report, wayBetween(dirname(out ?? '.'), dirname(stored))) : report
+    : await clusterReport(run, format, wayBetween(dirname(out ?? '.'), dirname(stored)))
   if (out === undefined) print(text.trimEnd())
   else await writeText(out, text)
   return EXIT.holds
@@ -62,11 +60,12 @@ function wayBetween(from: string, to: string): string {
   return way === '' ? '' : `${way.split(sep).map(encodeURIComponent).join('/')}/`
 }
 
-async function clusterReport(run: string, format: string): Promise<string> {
+async function clusterReport(run: string, format: string, wayToRun: string): Promise<string> {
   const killed = await readKilled(run)
   const result = killed
     ? judged(run, { ...killed, events: inOrder(killed) }, await ownPromises())
     : await readWholeResult(run)
   // it may have been moved, or downloaded; the JSON is what was stored
-  return render(format === 'json' ? result : { ...result, replay: replayOf(runAt(run), result.platformPath) }, format)
+  const shown = format === 'json' ? result : { ...result, replay: replayOf(runAt(run), result.platformPath) }
+  return render(shown, format, wayToRun)
 }

@@ -5,6 +5,8 @@ import type { RunResult } from '../result.ts'
 export interface FormatOptions {
   /** Whether the text may carry colours; the caller knows where it goes. */
   readonly colour: boolean
+  /** From where the text will lie to the run's directory, as a URL with its last slash. Absent: it lies there. */
+  readonly wayToRun?: string
 }
 
 export interface Format {

@@ -10,5 +10,5 @@ export const htmlFormat: Format = {
   about: 'one page, to open in a browser',
   fileName: 'report.html',
   // Names are escaped where they become markup; here, at the end, whatever else they hold becomes visible.
-  render: (result) => `<!doctype html>\n${printable(renderToString(page(result)))}\n`,
+  render: (result, options) => `<!doctype html>\n${printable(renderToString(page(result, options.wayToRun)))}\n`,
 }

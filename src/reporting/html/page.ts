@@ -32,7 +32,7 @@ import { unitsSection } from './units-section.ts'
 const WIDE = 40
 const SCRIPTS = "; script-src 'unsafe-inline'; img-src data:"
 
-export function page(result: RunResult): VNode {
+export function page(result: RunResult, wayToRun = ''): VNode {
   const diagram = layoutDiagram(result)
   const broken = violations(result)
   const steps = stepOutcomes(result)
@@ -57,7 +57,7 @@ export function page(result: RunResult): VNode {
       opening(result),
       facts(result),
       verdictSection(result),
-      findsSection(result),
+      findsSection(result, wayToRun),
       scheduleSection(result, aboutSchedule(result)),
       el(
         'section',

@@ -2,10 +2,9 @@
 
 import type { VNode } from 'preact'
 import { findsWords, findWords, otherFinds } from '../other-finds.ts'
-import type { RunResult } from '../result.ts'
+import type { Find, RunResult } from '../result.ts'
 import { count, spell, thousands } from '../time-words.ts'
 import { el } from './element.ts'
-import { reportLink } from './find-links.ts'
 import { table } from './judgement.ts'
 
 const MOST_NAMES = 200
@@ -30,8 +29,12 @@ export function environmentSection({ environment, schedule }: RunResult): VNode 
   )
 }
 
+/** A stored result may name any folder: only one below the run's is linked. */
+const reportLink = ({ folder = '', invariant }: Find, wayToRun: string): VNode | string =>
+  /^finds\/[\w-]+$/.test(folder) ? el('a', { href: `${wayToRun}${folder}/report.html` }, invariant) : invariant
+
 /** What else the hunt found, each with a link to its own report. */
-export function findsSection(result: RunResult): VNode | null {
+export function findsSection(result: RunResult, wayToRun: string): VNode | null {
   const finds = otherFinds(result)
   if (finds.length === 0) return null
   return el(
@@ -44,7 +47,7 @@ export function findsSection(result: RunResult): VNode | null {
       { class: 'panel' },
       table(
         ['promise', 'what was seen', ''],
-        finds.map((find) => [reportLink(find), find.says, findWords(find)]),
+        finds.map((find) => [reportLink(find, wayToRun), find.says, findWords(find)]),
       ),
     ),
   )
