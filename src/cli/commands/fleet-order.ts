@@ -2,12 +2,10 @@
 // request of the step.
 
 import type { ActionStep } from '../../actions/index.ts'
-import { readBody } from '../../fleet/api/body.ts'
 import type { ApiRequest } from '../../fleet/api/message.ts'
 import { changesOf, patchMachines } from '../../fleet/api/machine-patch.ts'
 import { Refused } from '../../fleet/api/refused.ts'
 import { route } from '../../fleet/api/router.ts'
-import { unitInputSchema } from '../../fleet/api/schema.ts'
 import { parseTarget } from '../../fleet/api/target.ts'
 import { putUnit, wishOf } from '../../fleet/api/unit-put.ts'
 import { destroy } from '../../fleet/api/units.ts'
@@ -46,10 +44,9 @@ function actionStepOf(request: ApiRequest, through: MachineId, asked: Asked): Ac
 }
 
 function wanted(request: ApiRequest, name: string, machine: MachineId, { steps }: Asked): ActionStep | undefined {
-  const { options, desiredState } = wishOf({ request, name })
+  const { options, hasFile, desiredState } = wishOf({ request, name })
   const about = { machine, unit: name }
-  // an empty file has an empty list, where a request for a state alone has none
-  if (Array.isArray(readBody(unitInputSchema, request).options)) {
+  if (hasFile) {
     if (roundTripProblem(options) !== undefined) return undefined
     const verb = ({ inactive: 'submit-unit', loaded: 'load-unit', launched: 'start-unit' } as const)[
       desiredState ?? 'inactive'

@@ -30,6 +30,8 @@ import { unreadable } from './unit-view.ts'
 interface Wish {
   readonly name: UnitName
   readonly options: readonly UnitOption[]
+  /** An empty file has an empty list, where a request for a state alone has none. */
+  readonly hasFile: boolean
   readonly desiredState: TargetState | undefined
 }
 
@@ -66,7 +68,7 @@ export function wishOf({ request, name }: Pick<ApiCall, 'request' | 'name'>): Wi
     name: option.name ?? '',
     value: option.value ?? '',
   }))
-  return { name, options, desiredState: desiredStateOf(body.desiredState ?? '') }
+  return { name, options, hasFile: Array.isArray(body.options), desiredState: desiredStateOf(body.desiredState ?? '') }
 }
 
 function desiredStateOf(text: string): TargetState | undefined {
