@@ -70,6 +70,12 @@ export interface ScheduleOptions {
   readonly without?: readonly Step['do'][] | undefined
 }
 
+/** Their names, for those who refuse what is misspelt. */
+export const SCHEDULE_OPTIONS: Readonly<Record<keyof ScheduleOptions, true>> = {
+  ...{ pace: true, topology: true, tuning: true, startsAt: true, apps: true, updates: true, fleet: true, turns: true },
+  ...{ units: true, maxSteps: true, limits: true, without: true },
+}
+
 /**
  * What clusters are drawn for, by weight. A schedule with updates takes six times as long as one with neither, one with units
  * four times; one with both as long as the two, and finds little that they do not.

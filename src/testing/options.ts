@@ -7,7 +7,7 @@ import { groupsOf, hasFleet, hasUpdates, type Topology } from '../machine/topolo
 import { QUICK_UPDATES } from '../machine/tuning.ts'
 import { suggestion } from '../runtime/meant.ts'
 import { fields, is, listOf, NUMBER, oneOf, optional, refuse, TEXT } from '../runtime/shapes.ts'
-import type { ScheduleOptions } from '../schedule/arbitrary.ts'
+import { SCHEDULE_OPTIONS, type ScheduleOptions } from '../schedule/arbitrary.ts'
 import { parseStoredSchedule, ScheduleInvalid } from '../schedule/codec.ts'
 import { withFleetTimesIfNeeded } from '../schedule/fleet-arbitrary.ts'
 import { kinds } from '../schedule/kinds.ts'
@@ -49,8 +49,7 @@ export const ON_ONE_SCHEDULE: Readonly<Record<keyof ToHoldOnOptions, true>> = { 
 
 export const OPTIONS: Readonly<Record<keyof ToHoldOptions, true>> = {
   ...{ runs: true, seed: true, invariant: true, ...OF_BOTH },
-  ...{ pace: true, topology: true, tuning: true, startsAt: true, apps: true, updates: true, fleet: true, turns: true },
-  ...{ units: true, maxSteps: true, limits: true, without: true },
+  ...SCHEDULE_OPTIONS,
 }
 
 const TOPOLOGY = fields({ machines: listOf(fields({ id: TEXT })) })

@@ -4,6 +4,7 @@
 import type { Platform } from '../../machine/platform.ts'
 import { suggestion } from '../../runtime/meant.ts'
 import { fields, FUNCTION, is, listOf, NUMBER, oneOf, optional, refuse, TEXT } from '../../runtime/shapes.ts'
+import { SCHEDULE_OPTIONS } from '../../schedule/arbitrary.ts'
 import { kinds } from '../../schedule/kinds.ts'
 import { hunt as plainHunt, type HuntOptions } from '../hunt.ts'
 import { judge as plainJudge, type OwnPromises } from '../judge.ts'
@@ -32,8 +33,7 @@ const OF_JUDGE: Readonly<Record<keyof OwnPromises, true>> = { invariants: true, 
 const OF_TRIAL: Readonly<Record<keyof TrialOptions, true>> = { ...OF_JUDGE, signal: true, onEvent: true, orders: true }
 const OF_HUNT: Readonly<Record<keyof HuntOptions, true>> = {
   ...{ world: true, platform: true, seed: true, maxRuns: true, maxMs: true, clock: true, invariant: true, ...OF_JUDGE },
-  ...{ pace: true, topology: true, tuning: true, startsAt: true, apps: true, updates: true, fleet: true, turns: true },
-  ...{ units: true, maxSteps: true, limits: true, without: true, around: true, plainFirst: true, stop: true },
+  ...{ ...SCHEDULE_OPTIONS, around: true, plainFirst: true, stop: true },
   ...{ isSmallEnough: true, onTrial: true, onTried: true, onEventful: true },
 }
 
