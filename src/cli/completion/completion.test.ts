@@ -19,14 +19,14 @@ async function offered(lines: readonly string[], cwd = import.meta.dirname): Pro
     const words = broken(line)
     return `COMP_LINE=${quoted(line)} COMP_POINT=${line.length} COMP_CWORD=${words.length - 1}
 COMP_WORDS=(${words.map(quoted).join(' ')})
-_seatrial; printf '%s|' "\${COMPREPLY[@]}"; echo`
+_seatrial; for offer in "\${COMPREPLY[@]}"; do printf '%s|' "$offer"; done; echo`
   })
   const script = `${completionOf('bash')}\nseatrial() { '${process.execPath}' '${main}' "$@"; }\n${asked.join('\n')}`
   const { stdout } = await promisify(execFile)('bash', ['--norc', '-c', script], { cwd })
   return stdout
     .split('\n')
     .slice(0, -1)
-    .map((line) => line.split('|').filter(Boolean))
+    .map((line) => line.split('|').slice(0, -1))
 }
 
 test('a real bash completes commands, options, and what these take', async () => {
@@ -48,6 +48,10 @@ test('a real bash completes commands, options, and what these take', async () =>
     'seatrial run x --world ': ['sim', 'docker'],
     'seatrial run x --world=d': ['docker'],
     'seatrial hunt --invariant reboot-h': ['reboot-holds-lock'],
+    'seatrial hunt --without set-cl': ['set-clock'],
+    'seatrial hunt --without=hang,set-cl': ['hang,set-clock'],
+    'seatrial hunt --without set-clock,set-cl': [],
+    'seatrial hunt --json > comp': ['completion.test.ts'],
     'seatrial play power-cut machine=m0 f': ['forMs='],
     'seatrial locksmithctl --etcd-ca': ['--etcd-cafile'],
     'fleetctl --endpoint x list-u': ['list-units', 'list-unit-files'],

@@ -7,11 +7,15 @@ import { valuesOf } from './values.ts'
 /** Something that can be typed, and what it does. */
 type Offer = readonly [typed: string, says?: string]
 
+/** bash asks behind these too. */
+const REDIRECTS = /^[\d&]?(?:>>?|<)$/
+
 /**
  * What fits where the last of the words stands, a line each.
  * @param program with the commands that the words name declared in full
  */
 export async function offersFor(program: Command, words: readonly string[]): Promise<readonly string[]> {
+  if (REDIRECTS.test(words.at(-2) ?? '')) return [FILES]
   const word = words.at(-1) ?? ''
   const { command, given, open } = placeOf(program, words.slice(0, -1))
   const [, flag = '', value] = /^(--[^=]+)=(.*)$/s.exec(word) ?? []

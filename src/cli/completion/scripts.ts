@@ -42,7 +42,7 @@ _seatrial() {
     if [ "$offer" = '${FILES}' ]; then
       compopt -o filenames 2>/dev/null
       _seatrial_files "$word" "$before"
-    else
+    elif [ -n "$offer" ]; then
       offer="\${offer%%$'\\t'*}"
       COMPREPLY+=("\${offer#"$before"}")
     fi
@@ -61,19 +61,22 @@ complete -F _seatrial seatrial fleetctl
   zsh: `# eval "$(seatrial completion zsh)"
 (( $+functions[compdef] )) || { autoload -U compinit && compinit }
 _seatrial() {
-  local offer seatrial=seatrial
+  local offer files seatrial=seatrial
   local -a typed found
   typed=("\${(@)words[1,CURRENT]}")
   if [[ \${typed[1]:t} == seatrial ]]; then seatrial=\${typed[1]}; shift typed; else typed[1]=fleetctl; fi
   for offer in "\${(@f)$("$seatrial" ${ASKED} "\${(@)typed}" 2>/dev/null)}"; do
-    if [[ $offer == '${FILES}' ]]; then _files
+    if [[ $offer == '${FILES}' ]]; then files=yes
     elif [[ -n $offer ]]; then offer=\${offer//:/\\\\:}; found+=("\${offer/$'\\t'/:}")
     fi
   done
   (( $#found )) && _describe seatrial found
+  [[ -z $files ]] || { compset -P 1 '--*='; _files }
+  (( compstate[nmatches] ))
 }
 compdef _seatrial seatrial fleetctl
 `,
+  // For a command that it does not know, fish completes files by its own rules: with ~, variables and quotes.
   fish: `# seatrial completion fish | source
 function __seatrial
   set -l words (commandline -opc)
@@ -86,7 +89,10 @@ function __seatrial
   end
   for offer in (seatrial ${ASKED} $words $word 2>/dev/null)
     if test "$offer" = '${FILES}'
-      __fish_complete_path "$word"
+      set -l flag (string match -r -- '^--[^=]+=' "$word")
+      for file in (complete -C "__seatrial_takes_files "(string replace -r -- '^--[^=]+=' '' "$word"))
+        printf '%s%s\\n' "$flag" $file
+      end
     else
       echo $offer
     end

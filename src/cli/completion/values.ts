@@ -22,6 +22,14 @@ const topologies = async (): Promise<Values> => [
   ...(await schedules()),
 ]
 
+const kindsOfStep = async (): Promise<Values> => Object.keys((await import('../../schedule/kinds.ts')).kinds)
+
+/** Each behind what a word lists already, up to its last comma. */
+function nextInList(word: string, all: Values): Values {
+  const listed = /^(?:--[^=]+=)?(.*,)/.exec(word)?.[1] ?? ''
+  return all.flatMap((one) => (listed.split(',').includes(one) ? [] : `${listed}${one}`))
+}
+
 const VALUES: Readonly<Record<string, (asked: Asked) => Promise<Values>>> = {
   schedule: ({ command }) => (command === 'run' ? schedules() : topologies()),
   topology: topologies,
@@ -29,7 +37,8 @@ const VALUES: Readonly<Record<string, (asked: Asked) => Promise<Values>>> = {
   cluster: schedules,
   id: async () => (await import('../../invariants/index.ts')).invariants.map(({ id }) => id),
   module: async () => ['reference', FILES],
-  step: async () => Object.keys((await import('../../schedule/kinds.ts')).kinds),
+  step: kindsOfStep,
+  kinds: async ({ words }) => nextInList(words.at(-1) ?? '', await kindsOfStep()),
   fields: async ({ words }) => fieldsOf(words),
   command: async ({ command }) =>
     command === 'locksmithctl'
