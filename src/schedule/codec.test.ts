@@ -50,6 +50,17 @@ describe('schedules as text', () => {
       JSON.stringify(withStep({ when: at, do: 'explode' })),
       /^steps\[0\]\.do: unknown step "explode", expected one of ask-reboot, /,
     ],
+    ...(
+      [
+        ['a number for its time', 3000, 'expected'],
+        ['no time', undefined, 'is missing, expected'],
+        ['two kinds of time', { at: 0, on: 'boot.good' }, 'has "on" beside a field of another form, expected'],
+      ] as const
+    ).map(([what, when, says]): [string, string, RegExp] => [
+      `a step with ${what}`,
+      JSON.stringify(withStep({ when, do: 'unlock', machine: 'm0' })),
+      new RegExp(`^steps\\[0\\]\\.when: ${says} { at: … } or { on: …, plusMs: … }$`),
+    ]),
     [
       'a step that lacks a field',
       JSON.stringify(withStep({ when: at, do: 'hang', machine: 'm0' })),

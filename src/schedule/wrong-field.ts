@@ -19,9 +19,16 @@ function worded(schema: z.ZodType, raw: unknown, issue: z.core.$ZodIssue): Wrong
   const { path, message } = issue
   const inner = issue.code === 'invalid_union' ? likeliest(issue.errors) : undefined
   if (inner) return worded(schema, raw, { ...inner, path: [...path, ...inner.path] })
+  if (issue.code === 'invalid_union' && message === 'Invalid input') {
+    const forms = formsAt(schema, path)
+    const wrong = valueAt(raw, path) === undefined ? 'is missing, ' : ''
+    if (forms !== undefined) return { path, message: `${wrong}expected ${forms}` }
+  }
   if (issue.code === 'unrecognized_keys') {
     const known = fieldsBelow(schemasAt(jsonSchemaOf(schema), path))
     const [name = ''] = issue.keys
+    const forms = known.includes(name) ? formsAt(schema, path) : undefined
+    if (forms !== undefined) return { path, message: `has "${name}" beside a field of another form, expected ${forms}` }
     return { path, message: `has no field "${name}"${suggestion(name, known) || `, expected ${known.join(', ')}`}` }
   }
   // What we say ourselves of a wrong value says enough.
@@ -30,6 +37,13 @@ function worded(schema: z.ZodType, raw: unknown, issue: z.core.$ZodIssue): Wrong
   const purpose = said === undefined ? '' : ` (${said.replace(/(?:\. |^)Absent: .*/s, '')})`
   const isMissing = issue.code === 'invalid_type' && valueAt(raw, path) === undefined
   return { path, message: (isMissing ? `is missing, expected ${issue.expected}` : message) + purpose }
+}
+
+/** `{ at: … } or { on: …, plusMs: … }`. Undefined: not every form that the value may have is told by its fields. */
+function formsAt(schema: z.ZodType, path: readonly PropertyKey[]): string | undefined {
+  const forms = schemasAt(jsonSchemaOf(schema), path).filter(({ anyOf }) => anyOf === undefined)
+  if (forms.length < 2 || forms.some(({ required }) => required === undefined)) return undefined
+  return forms.map(({ required = [] }) => `{ ${required.map((name) => `${name}: …`).join(', ')} }`).join(' or ')
 }
 
 /** Of several forms that a value may have, the one that it has nearly: the first thing that is wrong there. */
