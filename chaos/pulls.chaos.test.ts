@@ -135,7 +135,7 @@ describe('an engine that reaches registries through the gateway', () => {
 
   test("is refused what the host does not get either, in the words of the host's engine", async () => {
     const [first] = engines as [Dockerode.Container]
-    const missing = `${ours}/none`
+    const missing = `registry.invalid/${ours}/none` // a name that nobody can have (RFC 2606)
     const why = await docker.pull(`${missing}:latest`).then(
       () => 'it was pulled',
       (error: Error) => error.message.replace(/^.* error - /, '').trim(),
