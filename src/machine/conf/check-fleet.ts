@@ -9,16 +9,16 @@ import {
   metadataOf,
 } from '../../fleet/fleet-conf.ts'
 import { GoDurationInvalid, parseGoDuration } from '../../locksmith/go-duration.ts'
-import type { ConfFile } from '../../updates/engine/update-conf-text.ts'
 import { closestName } from '../../runtime/meant.ts'
 import { type Checked, inOrder, type Row } from './checked.ts'
+import type { GivenFile } from './kind.ts'
 import type { Remark } from './remark.ts'
 import { MARK } from './written.ts'
 
 const NO_START = 'fleetd does not start'
 const OPTIONS = Object.keys(FLEET_OPTIONS)
 
-export function checkFleet(file: ConfFile): Checked {
+export function checkFleet(file: GivenFile): Checked {
   const { settings, brokenAt } = iniFile(file.text)
   const rows = file.text.split('\n')
   const last = new Map(settings.filter(({ section }) => section === '').map((setting) => [setting.key, setting]))
@@ -30,7 +30,7 @@ export function checkFleet(file: ConfFile): Checked {
     files: [file.name],
     daemons: ['fleetd'],
     rows: settings.map((setting) => rowOf(file.name, setting, rows[setting.line - 1] ?? '', last)),
-    outcome: [{ about: 'fleet', says: outcome(last, named) }],
+    outcome: [{ about: 'fleet', says: outcome(file, last, named) }],
     remarks: inOrder([file.name], named),
   }
 }
@@ -155,16 +155,24 @@ function valueRemarks({ line, key, value }: IniSetting): readonly Said[] {
       },
     ]
   }
-  const [name, all] = Object.entries(metadataOf(value)).find(([, text]) => /[\s;]\S+=/.test(text)) ?? []
+  const pairs = Object.entries(metadataOf(value))
+  const [name, all] = pairs.find(([, text]) => BEFORE_KEY.test(text)) ?? []
   if (name === undefined) return []
+  const parted = pairs.map(([each, text]) => `${each}=${text.split(BEFORE_KEY).join(',')}`).join(',')
   return [
     {
       line,
       says: `has metadata ${name} as "${all}": only commas part two of them`,
-      remedy: `write metadata="${value.replace(/[\s;]+(?=\S+=)/g, ',')}"`,
+      remedy: `write metadata="${pairsOf(parted).join(',')}"`,
     },
   ]
 }
+
+/** What people part two pairs with, where fleetd wants a comma. */
+const BEFORE_KEY = /[\s;]+(?=[^\s;=]+\s*=)/
+
+const pairsOf = (metadata: string): readonly string[] =>
+  Object.entries(metadataOf(metadata)).map(([key, text]) => `${key}=${text}`)
 
 function isDuration(text: string): boolean {
   try {
@@ -182,10 +190,11 @@ function brokenRemark(line: number, row: string): Said {
   return { line, says: `is no key=value: ${NO_START}`, remedy, nature: 'refused' }
 }
 
-function outcome(settings: Settings, remarks: readonly Remark[]): string {
+function outcome({ isEnvironment }: GivenFile, settings: Settings, remarks: readonly Remark[]): string {
   if (remarks.some(({ nature }) => nature === 'refused')) return `${NO_START} with this file`
+  if (isEnvironment) return 'has these from its environment, which counts for more than its fleet.conf'
   const value = (key: string): string => settings.get(key)?.value ?? ''
-  const metadata = Object.entries(metadataOf(value('metadata'))).map(([key, text]) => `${key}=${text}`)
+  const metadata = pairsOf(value('metadata'))
   const servers = settings.has('etcd_servers')
     ? shown(fleetValue('etcd_servers', value('etcd_servers')))
     : 'its own etcd'

@@ -2,6 +2,7 @@
 // locksmithd.service.
 
 import { DEFAULT_GROUP, DEFAULT_SERVER, isServer } from '../../updates/engine/update-conf.ts'
+import { parseGoDuration } from '../../locksmith/go-duration.ts'
 import { scannedStart } from '../../locksmith/window.ts'
 import type { ConfFile } from '../../updates/engine/update-conf-text.ts'
 import { type Checked, inOrder, type Row } from './checked.ts'
@@ -94,7 +95,8 @@ function reboots({ conf, environment }: ReadConf, remarks: readonly Remark[], zo
 
 function windowWords({ start, length }: { readonly start: string; readonly length: string }): string {
   const [time = start, day] = start.trim().split(/\s+/).toReversed()
-  return `${day === undefined ? 'each day' : `each ${day}`} from ${time} for ${length}`
+  const hours = parseGoDuration(length) === 0 ? `at ${time}` : `from ${time} for ${length}`
+  return `each ${day ?? 'day'} ${hours}`
 }
 
 /** Lines that no daemon reads; a value that none can use is told with its key. */

@@ -183,6 +183,8 @@ describe('fleet.conf', () => {
     ['metadata: a=b', /^1 is no key=value: fleetd does not start → write metadata=a=b$/],
     ['[fleet]\nmetadata=a=b', /^2 .*where fleetd does not look/],
     ['public-ip=1.2.3.4', /^1 .* → write public_ip=1\.2\.3\.4$/],
+    ['metadata="az=a, role = web;disk=ssd"', /^1 .* → write metadata="az=a,role=web,disk=ssd"$/],
+    ['metadata="role=web; disk = ssd"', /^1 .* → write metadata="role=web,disk=ssd"$/],
     ['metadata=a=b c=d', /^1 .* → write metadata="a=b,c=d"$/],
     ['etcd_servers=a:2379', /^1 has an etcd server that is no URL/],
   ])('%j is told', (text, says) => expect(faults('fleet.conf', text)).toEqual(one(says)))
@@ -236,6 +238,16 @@ describe("zincati's files", () => {
     ])
     expect(checked?.remarks).toMatchObject([{ file: '/usr/lib/zincati/config.d/50-a.toml', nature: 'note' }])
     expect(checked?.outcome[1]?.says).toBe('by itself, Sat 4:00 for 60 min; Sun 4:00 for 60 min (UTC)')
+  })
+})
+
+test('a window of no length does not keep locksmithd from rebooting', () => {
+  const { outcome, remarks } = check('update.conf', 'REBOOT_WINDOW_START=4:00\nREBOOT_WINDOW_LENGTH=0h')
+  expect(outcome[1]?.says).toMatch(/^by itself, each day at 4:00 \(/)
+  expect(remarks.at(-1)).toMatchObject({
+    line: 2,
+    nature: 'note',
+    says: expect.stringContaining('waits for the start'),
   })
 })
 

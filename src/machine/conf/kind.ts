@@ -15,6 +15,8 @@ export interface GivenFile extends ConfFile {
   readonly remarks?: readonly Remark[]
   /** It stands for what is done to a daemon, which no file overrules by its name. */
   readonly isLast?: boolean
+  /** It stands for variables of a daemon, which may have a file as well. */
+  readonly isEnvironment?: boolean
 }
 
 /** Undefined: it could be anything. */

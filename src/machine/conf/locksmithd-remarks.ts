@@ -107,7 +107,7 @@ function lengthRemarks(start: Written, line: Written): readonly Remark[] {
   // by the start as it was meant, so that one mistake is not told as two
   const isWeekly = startMeant(read(start)).days.length > 0
   const why = problemOf(isWeekly ? 'Mon 0:00' : '0:00', text)
-  if (why === undefined) return parseGoDuration(text) === 0 ? [ofNoLength(line)] : []
+  if (why === undefined) return parseGoDuration(text) === 0 ? ofNoLength(line) : []
   const says = `has no usable length in ${line.key} (${why}): ${NEVER}`
   const meant = lengthMeant(text, isWeekly)
   const remedy = meant === undefined ? 'write hours and minutes, as in 1h30m' : `write ${line.key}=${meant}`
@@ -115,11 +115,18 @@ function lengthRemarks(start: Written, line: Written): readonly Remark[] {
 }
 
 /** locksmithd takes it, and whoever writes it may mean "no window" as well as "never". */
-const ofNoLength = (line: Written): Remark => ({
-  ...at(line),
-  says: `has ${line.key}=${read(line)}: the window is open for no time`,
-  remedy: `write ${line.key}=1h, or remove the window to reboot at any time, or write REBOOT_STRATEGY=off`,
-})
+const ofNoLength = (line: Written): readonly Remark[] => [
+  {
+    ...at(line),
+    says: `has ${line.key}=${read(line)}: the window is open for no time`,
+    remedy: `write ${line.key}=1h, or remove the window to reboot at any time, or write REBOOT_STRATEGY=off`,
+  },
+  {
+    ...at(line),
+    says: 'does not keep the machine from rebooting: locksmithd waits for the start, and does not look at the window again',
+    nature: 'note',
+  },
+]
 
 /** Both names of a setting, with different values: locksmithd takes its own. */
 const shadowed = (environment: Environment): readonly Remark[] =>
