@@ -1,39 +1,78 @@
 // Files that a schedule names in place of their text: `"file": "@my-app@.service"`, relative to the schedule. From here on
 // the schedule has the text itself, so that whatever is written of its run can be played again anywhere.
 
-import { join, resolve } from 'node:path'
-import { nameInfo } from '../fleet/unit-file/names.ts'
+import { readdirSync } from 'node:fs'
+import { basename, dirname, isAbsolute, join, resolve } from 'node:path'
+import { kindOfUnit } from '../fleet/unit-file/names.ts'
 import { UnitFileInvalid } from '../fleet/unit-file/parse.ts'
 import { parseTypedUnitFile } from '../fleet/unit-file/typed.ts'
+import { confKind, isOfZincati } from '../machine/conf/kind.ts'
+import { KEYS } from '../machine/conf/update-conf-remarks.ts'
+import { writtenIn } from '../machine/conf/written.ts'
+import { printableLine } from '../reporting/printable.ts'
 import type { Schedule, Step } from '../schedule/schedule.ts'
 import { UsageError } from './exit.ts'
 import { statOf } from './read-text.ts'
+import { paint, warn } from './terminal.ts'
 
 export type ReadText = (path: string) => string
 
 /**
+ * Says what of the files will have no effect.
  * @param folder that of the schedule
  * @throws UsageError with the step's place, where a file cannot be had or is no unit file
  */
 export function withFiles(schedule: Schedule, folder: string, read: ReadText): Schedule {
+  const dropIns = new Set<string>()
   const steps = schedule.steps.map((step, index): Step => {
     const at = `steps[${index}]`
     if ('text' in step && step.text?.startsWith('@') === true) {
-      return { ...step, text: told(`${at}.text`, () => read(resolve(folder, step.text?.slice(1) ?? ''))) }
+      const name = step.text.slice(1)
+      const text = told(`${at}.text`, () => read(resolve(folder, name)))
+      const doubt = step.do === 'configure' ? noUpdateConf(name, text) : undefined
+      if (doubt !== undefined) warn(`${paint.yellow('mind')} ${printableLine(`${at}.text: ${doubt}`)}`)
+      return { ...step, text }
     }
     if (!('file' in step) || step.file?.startsWith('@') !== true) return step
-    const path = unitAt(resolve(folder, step.file.slice(1)), step.unit)
+    const typed = step.file.slice(1)
+    const found = unitAt(isAbsolute(typed) ? typed : join(folder, typed), step.unit)
+    const path = resolve(found)
     const file = told(`${at}.file`, () => unitFile(path, read(path)))
+    for (const dropIn of dropInsOf(found, step.unit)) dropIns.add(dropIn)
     return { ...step, file }
   })
+  for (const file of [...dropIns].toSorted()) {
+    warn(`${paint.yellow('left out')} ${printableLine(file)}: fleet takes no drop-ins, so its unit runs without it`)
+  }
   return { ...schedule, steps }
+}
+
+/** A machine takes any file of `key=value` without a word. Undefined: this one may be meant for it. */
+function noUpdateConf(name: string, text: string): string | undefined {
+  const { lines } = writtenIn({ name, text })
+  if (isOfZincati(text) || lines.length === 0 || lines.some(({ key }) => KEYS.includes(key))) return undefined
+  const better =
+    confKind({ name, text }) === 'fleet.conf' ? ': the step set-metadata changes what fleet knows of a machine' : ''
+  return `${name} sets nothing that update_engine or locksmithd reads, and is taken for an update.conf${better}`
+}
+
+/** Those that lie beside the unit's file, and that systemd would read for the unit. */
+const dropInsOf = (file: string, unit: string): readonly string[] =>
+  [basename(file), unit, kindOfUnit(unit)].flatMap((name) => confsIn(join(dirname(file), `${name}.d`)))
+
+function confsIn(folder: string): readonly string[] {
+  try {
+    return readdirSync(folder).flatMap((name) => (/^[^.].*\.conf$/.test(name) ? join(folder, name) : []))
+  } catch {
+    return [] // mostly there is no such folder, and the unit does not need it
+  }
 }
 
 /** In a folder: the unit's own file, or else that of its template. */
 function unitAt(path: string, unit: string): string {
   if (statOf(path)?.isDirectory() !== true) return path
   const own = join(path, unit)
-  return statOf(own) === undefined ? join(path, nameInfo(unit)?.template ?? unit) : own
+  return statOf(own) === undefined ? join(path, kindOfUnit(unit)) : own
 }
 
 /** The text, if it is a unit file. */
