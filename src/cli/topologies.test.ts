@@ -105,6 +105,13 @@ test('a limit that nobody goes by is told of, and so are locks that do not keep 
     'a-1 reboots without a lock, whatever max says',
     'a-1 reboots without a lock, whatever soak says',
   ])
+  expect(await remarks({ a: { machines: 4, window: 'Mon-Fri 04:00 0h; Sat 22:30 1h' } })).toEqual([
+    expect.stringMatching(/^a-1 has a window of no length, at 04:00: here nobody gets the lock in it.*locksmithd/),
+  ])
+  expect(await remarks({ a: { machines: 4, window: '04:00 0s', strategy: 'reboot' } })).toEqual([
+    expect.stringMatching(/^a-1 has a window of no length, at 04:00: .*reboots at that instant/),
+  ])
+  expect(await remarks({ a: { machines: 4, window: '04:00 0s', strategy: 'off' } })).toEqual([])
   expect(await remarks({ canary: { machines: 1, soak: '6h' }, app: { machines: 3, after: 'canary' } })).toEqual([
     'app comes after canary, and does not wait for its last machine to soak',
   ])

@@ -18,6 +18,7 @@ import { unitsBrought } from '../schedule/with-units.ts'
 import { misspeltApps, passedOverIn } from './doubts.ts'
 import { UsageError } from './exit.ts'
 import { readSetting, withItsFiles } from './files.ts'
+import { windowsOfNoLength } from './no-length.ts'
 import { statOf } from './read-text.ts'
 import { refuse } from './slips.ts'
 
@@ -73,6 +74,16 @@ const SETTINGS: ReadonlySet<Step['do']> = new Set(['configure', 'set-max', 'set-
 export function settingsAmong(steps: readonly Pick<Step, 'do'>[]): string | undefined {
   const kinds = [...Map.groupBy(steps, (step) => step.do)].filter(([kind]) => SETTINGS.has(kind))
   return kinds.length === 0 ? undefined : kinds.map(([kind, its]) => `${its.length} × ${kind}`).join(', ')
+}
+
+/** What a file has to run on its machines, as `2 units and the apps`. Undefined: nothing. */
+export function workloadOf({ apps = {} }: OwnCluster, steps: readonly Step[]): string | undefined {
+  const units = new Set(steps.flatMap((step) => ('unit' in step ? [step.unit] : [])))
+  const parts = [
+    ...(units.size === 0 ? [] : [count(units.size, 'unit')]),
+    ...(Object.keys(apps).length === 0 ? [] : ['the apps']),
+  ]
+  return parts.length === 0 ? undefined : parts.join(' and ')
 }
 
 /** What a hunt makes of a cluster's file, as one line. */
@@ -146,5 +157,12 @@ export function remarksOn({
   const atOnce = withUnits.reduce((sum, group) => sum + (limits[group] ?? 1), 0)
   const apart = `units run in ${withUnits.length} groups with a lock each, so ${atOnce} instances of one may be down at once, and no promise breaks`
   const doubts = [...passedOverIn(unitFiles), ...misspeltApps(apps, unitFiles)].map((doubt) => printableLine(doubt))
-  return [...inVain, ...empty, ...early, ...(withUnits.length > 1 ? [apart] : []), ...doubts]
+  return [
+    ...windowsOfNoLength(machines),
+    ...inVain,
+    ...empty,
+    ...early,
+    ...(withUnits.length > 1 ? [apart] : []),
+    ...doubts,
+  ]
 }

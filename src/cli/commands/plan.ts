@@ -21,7 +21,7 @@ import { printPlan } from '../plan-words.ts'
 import { progress } from '../progress.ts'
 import { refuse } from '../slips.ts'
 import { paint, print, warn } from '../terminal.ts'
-import { remarksOn, settingsAmong, takenApart, withoutSteps } from '../topologies.ts'
+import { remarksOn, settingsAmong, takenApart, withoutSteps, workloadOf } from '../topologies.ts'
 import { PlanThreads } from './plan-threads.ts'
 
 interface PlanOptions {
@@ -119,6 +119,11 @@ async function settingOf(given: string | undefined, { members, workers, window, 
   for (const remark of remarks) warn(`${paint.yellow('mind')}     ${remark}`)
   const settings = settingsAmong(others)
   if (settings) warn(`${paint.yellow('left out')} ${settings} among its steps: seatrial run goes by them`)
+  const workload = workloadOf(cluster, others)
+  if (workload) {
+    const why = 'a plan is of machines that run nothing, and does not say whether what they run stays up'
+    warn(`${paint.yellow('left out')} ${workload}: ${why}; seatrial hunt --topology ${given} and seatrial run try that`)
+  }
   if (startsAt !== undefined)
     warn(`${paint.yellow('left out')} startsAt: a plan is for a release at any time; seatrial run goes by it`)
   const realistic = hasUpdates(topology) ? REALISTIC_UPDATES : REALISTIC
