@@ -24,13 +24,20 @@ const NO_ZONE =
 const MARKED =
   'begins with a byte-order mark, which a machine may misread: it is taken as it was meant, and seatrial check-config says more'
 
+const OF_FLEETD = 'a group runs fleet where you write units: { role: web }, with its metadata'
+
+export interface Configured extends Partial<ClusterText> {
+  /** The files are those of a member of etcd. */
+  readonly isMember?: true
+}
+
 /**
  * @param paths the least important first
  * @param hasWindow one was typed, which replaces theirs
  * @throws UsageError where the machine would not go by them: its cluster would look sound, and is not
  */
-export function configuredBy(paths: readonly string[], hasWindow: boolean): Partial<ClusterText> {
-  const { files, zone: timeZone } = together(paths.map(read))
+export function configuredBy(paths: readonly string[], hasWindow: boolean): Configured {
+  const { files, zone: timeZone, isMember } = together(paths.map(read))
   const remarks = checkConfig(files).flatMap((checked) => checked.remarks.filter(isFault))
   refuse(remarks.filter(({ nature, says }) => nature === 'refused' && !(hasWindow && says.includes('REBOOT_WINDOW_'))))
   for (const remark of remarks) if (!remark.nature) warn(`${paint.yellow('mind')} ${printableLine(wordsOf(remark))}`)
@@ -43,12 +50,12 @@ export function configuredBy(paths: readonly string[], hasWindow: boolean): Part
   if (cluster.window !== undefined && cluster.timeZone === undefined && !hasWindow) {
     warn(`${paint.yellow('mind')} ${NO_ZONE}`)
   }
-  return cluster
+  return { ...cluster, ...(isMember && { isMember }) }
 }
 
 function read(path: string): Provisioned<KnownFile> {
   const { text, bytes } = readWithBytes(path)
-  const { files, zone } = provisionedBy({ name: path, text })
+  const { files, ...machine } = provisionedBy({ name: path, text })
   const known = files.flatMap((file) => {
     const kind = confKind(file)
     return kind === undefined || kind === 'fleet.conf' ? [] : [{ ...file, kind }]
@@ -57,17 +64,32 @@ function read(path: string): Provisioned<KnownFile> {
   // of the files that hold others only a cloud-config reaches the machine with its mark
   if (isMarked && (text.startsWith('#cloud-config') || known.some((file) => file.text === text)))
     warn(`${paint.yellow('mind')} ${printableLine(path)}: ${MARKED}`)
-  if (known.length > 0) return { files: known, zone }
-  throw new UsageError(`${path}: expected an update.conf or a TOML file of zincati, or a file that holds one`)
+  if (known.length === 0) {
+    throw new UsageError(`${path}: expected an update.conf or a TOML file of zincati, or a file that holds one`)
+  }
+  for (const { name } of files.filter((file) => confKind(file) === 'fleet.conf')) {
+    warn(`${paint.yellow('left out')} ${printableLine(name)}: ${OF_FLEETD}`)
+  }
+  return { ...machine, files: known }
 }
 
 function byUpdateConf(files: readonly KnownFile[] = [], dropIns: readonly KnownFile[] = []): Partial<ClusterText> {
   const inherited = dropIns.flatMap((file) => dropIn(file).lines)
-  const { conf, problems } = readUpdateConf(files.toReversed(), inherited)
+  const { conf, problems, lines } = readUpdateConf(files.toReversed(), inherited)
   refuse(problems)
-  const { group, server, strategy, windowStart, windowLength, windowTimeZone } = conf
+  const { group, server, strategy, windowStart, windowLength, windowTimeZone, lockGroup } = conf
+  const named = lines.findLast(({ updateEngine }) => updateEngine?.key === 'GROUP')
+  const channel = isServer(server) && (named?.meant ?? group)
+  if (named && channel && channel !== group) {
+    const says = `is taken as it was meant: the cluster follows ${channel}`
+    warn(`${paint.yellow('mind')} ${printableLine(wordsOf({ ...named, says }))}`)
+  }
+  if (lockGroup !== '' && lockGroup !== 'app') {
+    const name = printableLine(JSON.stringify(lockGroup))
+    warn(`${paint.yellow('left out')} the reboot group ${name}: its machines are the group app, which you may rename`)
+  }
   return {
-    channel: isServer(server) && group.trim(),
+    channel,
     strategy,
     ...(windowStart && windowLength && { window: `${scannedStart(windowStart)} ${windowLength}` }),
     ...(windowTimeZone && { timeZone: windowTimeZone }),

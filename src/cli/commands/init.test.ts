@@ -57,6 +57,29 @@ test('a byte-order mark is told of where a machine would read it', async () => {
   expect(await told('node.bu', butane)).not.toContain('byte-order')
 })
 
+async function warningsOf(text: string, ...typed: readonly string[]): Promise<string> {
+  writeFileSync(at('update.conf'), text)
+  using stderr = jest.spyOn(process.stderr, 'write').mockReturnValue(true)
+  await init(at('update.conf'), '--out', at('told.yaml'), '--force', ...typed)
+  return stderr.mock.calls.map(([line]) => line).join('')
+}
+
+test.each(['GROUP=beta\r\n', 'GROUP="beta"\r\n', 'GROUP=beta \n', 'GROUP=beta # ours\n'])(
+  'a channel that a machine misreads is said to be taken as it was meant: %j',
+  async (text) => {
+    expect(await warningsOf(text)).toContain('line 1 is taken as it was meant: the cluster follows beta')
+    expect((await readSetting(at('told.yaml'))).topology.machines.at(-1)?.channel).toBe('beta')
+  },
+)
+
+test('of a window of no length it says what a trial makes of it, whether it is typed or stands in a file', async () => {
+  const locked = 'GROUP=beta\nREBOOT_STRATEGY=etcd-lock\n'
+  const none = `${locked}REBOOT_WINDOW_START=04:00\nREBOOT_WINDOW_LENGTH=0h\n`
+  expect(await warningsOf(none)).toContain('app has a window of no length')
+  expect(await warningsOf(locked, '--window', '04:00 0s')).toContain('app has a window of no length')
+  expect(await warningsOf(locked, '--window', '04:00 1h')).toBe('')
+})
+
 const PERIODIC = '[[updates.periodic.window]]\ndays = ["Sat"]\nstart_time = "22:30"\nlength_minutes = 60\n'
 
 async function machineOf(ending: string, texts: readonly string[]) {

@@ -4,13 +4,15 @@
 import { existsSync } from 'node:fs'
 import { createInterface } from 'node:readline/promises'
 import { type Command, InvalidArgumentError, Option } from 'commander'
+import { parseTimes, windowWith } from '../../machine/window-times.ts'
 import { type ClusterText, clusterText } from '../../schedule/cluster-text.ts'
 import { problemOf } from '../../schedule/cluster-file.ts'
 import { durationIn } from '../../schedule/duration-text.ts'
 import { EXIT, type ExitCode, UsageError } from '../exit.ts'
 import { writeText } from '../files.ts'
+import { windowsOfNoLength } from '../no-length.ts'
 import { readText, statOf } from '../read-text.ts'
-import { print } from '../terminal.ts'
+import { paint, print, warn } from '../terminal.ts'
 import { isYaml } from '../yaml.ts'
 import { holdsFiles } from '../provisioning/embedded.ts'
 import { configuredBy } from './init-config.ts'
@@ -66,15 +68,36 @@ export async function initCommand(configs: readonly string[], options: InitOptio
     throw new UsageError(`--out ${out}: the file is YAML, expected a name that ends in .yaml`)
   }
   if (existsSync(out) && !force) throw new UsageError(`${out} is there already: --force replaces it`)
-  const known = { ...configuredBy(configs, given.window !== undefined), ...given }
+  const { isMember, ...configured } = configuredBy(configs, given.window !== undefined)
+  const known = { ...configured, ...given }
   const isAsking = process.stdin.isTTY && process.stdout.isTTY && Object.keys(known).length === 0
   const answers = isAsking ? await asked() : {}
   const usual = Object.fromEntries(QUESTIONS.map(({ name, usual: text }) => [name, text]))
-  await writeText(out, clusterText({ ...(usual as unknown as ClusterText), ...known, ...answers }))
+  const cluster = { ...(usual as unknown as ClusterText), ...known, ...answers }
+  for (const remark of [...aboutItsWindow(cluster), ...(isMember ? [OF_MEMBERS] : [])]) {
+    warn(`${paint.yellow('mind')} ${remark}`)
+  }
+  await writeText(out, clusterText(isMember ? withMembersAlike(cluster) : cluster))
+  if (configs.length > 0 && !isMember) print(OF_WORKERS)
   print(`${out} is written: change it as you like. Next:`)
   print(`  npx seatrial plan ${out}              how long a rollout takes`)
   print(`  npx seatrial hunt --topology ${out}   what could go wrong`)
   return EXIT.holds
+}
+
+const OF_MEMBERS = 'the config starts etcd, so the group etcd is configured as the group app is'
+const OF_WORKERS = 'The group app is configured as the files say. The group etcd takes turns by the lock, at any time.'
+
+function withMembersAlike(cluster: ClusterText): ClusterText {
+  const { members, window, timeZone, channel, strategy } = cluster
+  const fields = Object.entries({ machines: Number(members), window, timeZone, channel, strategy })
+  const set = fields.flatMap(([name, value]) => ((value ?? '') === '' ? [] : `${name}: ${JSON.stringify(value)}`))
+  return { ...cluster, members: `{ ${set.join(', ')} }` }
+}
+
+function aboutItsWindow({ window: text, strategy = 'etcd-lock' }: ClusterText): readonly string[] {
+  const window = problemOf(text) === undefined ? windowWith(parseTimes(text)) : undefined
+  return window ? windowsOfNoLength([{ id: 'app', group: 'app', roles: ['worker'], strategy, window }]) : []
 }
 
 /** For services there is a folder to write, and nothing to ask. */

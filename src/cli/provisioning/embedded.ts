@@ -12,15 +12,21 @@ import { UsageError } from '../exit.ts'
 import { paint, warn } from '../terminal.ts'
 import { documentOf } from '../yaml.ts'
 import { CONFIG, type Config, type Resource } from './config.ts'
+import { startsEtcd } from './etcd.ts'
 import { filesOfFields, lineOf, type Parsed } from './fields.ts'
+import { fleetConfOfFields } from './fleet.ts'
 import { isMeantAsCloudConfig, whyIgnored } from './header.ts'
+import { isNeighbour, ofOtherUnit, otherUnitOf } from './other-units.ts'
 import { filesOfSwitches } from './switches.ts'
 import { refuseTwice } from './twice.ts'
 import { lastWritten, misnamed, onSystem } from './unread.ts'
 
-const DROP_INS = '/etc/systemd/system/locksmithd.service.d/'
+const UNITS = '/etc/systemd/system/'
 const WANTED =
   /^\/etc\/(?:(?:flatcar|coreos)\/update\.conf|fleet\/fleet\.conf|zincati\/config\.d\/.*\.toml|systemd\/system\/locksmithd\.service\.d\/.*\.conf)$/
+
+const isOfNeighbour = (path: string): boolean =>
+  path.startsWith(UNITS) && path.endsWith('.conf') && isNeighbour(otherUnitOf(path))
 
 /** Whether it is one of these. */
 export const holdsFiles = (text: string): boolean =>
@@ -35,23 +41,26 @@ export interface Provisioned<File = GivenFile> {
   readonly files: readonly File[]
   /** The time zone that it is given. */
   readonly zone?: string | undefined
+  /** It is made a member of etcd. */
+  readonly isMember?: boolean | undefined
 }
 
 /** @param each the least important first */
 export const together = <File>(each: readonly Provisioned<File>[]): Provisioned<File> => ({
   files: each.flatMap(({ files }) => files),
   zone: each.findLast(({ zone }) => zone !== undefined)?.zone,
+  isMember: each.some(({ isMember }) => isMember),
 })
 
 /**
  * The file, or what it holds.
  * @param isStrict a config that a machine passes over for its first line is refused, and not taken as it was meant
- * @throws UsageError where it is of a kind that holds files, and has none that matters
+ * @throws UsageError where it is of a kind that holds files, and has none that matters, or is of a unit that does not
  */
 export function provisionedBy(file: ConfFile, isStrict = false): Provisioned {
   try {
     const inner = embeddedIn(file.text)
-    if (inner === undefined) return { files: [misnamed(file.name) ?? file] }
+    if (inner === undefined) return { files: byItself(file) }
     if (inner.files.length === 0) throw new UsageError('holds no update.conf, fleet.conf or TOML of zincati')
     if (inner.ignored !== undefined) {
       if (isStrict) throw new UsageError(inner.ignored)
@@ -66,6 +75,16 @@ export function provisionedBy(file: ConfFile, isStrict = false): Provisioned {
   } catch (cause) {
     throw cause instanceof UsageError ? new UsageError(`${file.name}: ${cause.message}`, { cause }) : cause
   }
+}
+
+function byItself(file: ConfFile): readonly GivenFile[] {
+  const unit = otherUnitOf(file.name)
+  if (unit === undefined) return [misnamed(file.name) ?? file]
+  const files = ofOtherUnit(file, unit)
+  if (files.length > 0) return files
+  throw new UsageError(
+    `is of the unit ${unit}, and sets nothing for locksmithd or fleetd: seatrial fleetctl verify-unit checks units`,
+  )
 }
 
 interface Embedded extends Provisioned {
@@ -95,7 +114,8 @@ export function embeddedIn(text: string): Embedded | undefined {
   const stored = config.storage.files.flatMap(({ path = '', contents, append }, index) => {
     const passedOver = misnamed(path)
     if (passedOver) return [passedOver]
-    const parts = WANTED.test(path) ? [contents, ...append].map((part) => textOf(path, part)) : []
+    const isWanted = WANTED.test(path) || (isOfNeighbour(path) && ![contents, ...append].some(isElsewhere))
+    const parts = isWanted ? [contents, ...append].map((part) => textOf(path, part)) : []
     // what is appended goes on from the lines of the first part
     const first = parts.findIndex((part) => part !== undefined)
     const field = first === 0 ? ['contents'] : ['append', first - 1]
@@ -107,7 +127,7 @@ export function embeddedIn(text: string): Embedded | undefined {
     config[list].flatMap(({ path = '', content, encoding = '' }, index) => {
       const passedOver = misnamed(path)
       if (passedOver) return [passedOver]
-      if (!WANTED.test(path) || content === undefined) return []
+      if (!(WANTED.test(path) || isOfNeighbour(path)) || content === undefined) return []
       const [isBase64, isCompressed] = [/b(?:ase)?64/.test(encoding), encoding.startsWith('gz')]
       const isText = typeof content === 'string'
       if (isText && !isBase64 && !isCompressed) return [{ name: path, text: placed(content, list, index, 'content') }]
@@ -117,21 +137,27 @@ export function embeddedIn(text: string): Embedded | undefined {
   )
   const dropIns = DROP_IN_FIELDS.flatMap(([section, list, field]) =>
     config[section].units.flatMap((unit, index) =>
-      (unit.name === 'locksmithd.service' ? unit[list] : []).map((one, at) => {
-        const name = `${DROP_INS}${one.name ?? ''}`
+      unit[list].flatMap((one, at) => {
+        const name = `${UNITS}${unit.name}.d/${one.name ?? ''}`
+        const file = { name, text: placed(one[field] ?? '', section, 'units', index, list, at, field) }
+        if (unit.name !== 'locksmithd.service') return isOfNeighbour(name) ? file : []
         if (!name.endsWith('.conf'))
           throw new UsageError(`${name}: systemd reads no drop-in whose name does not end in .conf`)
         if (one.contents_local !== undefined) refuseElsewhere(name, one.contents_local)
-        return { name, text: placed(one[field] ?? '', section, 'units', index, list, at, field) }
+        return file
       }),
     ),
   )
-  const all = [...stored, ...written, ...dropIns, ...filesOfFields(text, parsed)]
+  const listed = [...stored, ...written, ...dropIns].flatMap((file) =>
+    isOfNeighbour(file.name) ? ofOtherUnit(file, otherUnitOf(file.name) ?? '') : file,
+  )
+  const all = [...listed, ...filesOfFields(text, parsed), ...fleetConfOfFields(parsed)]
   const kept = isMeantAsCloudConfig(text, value) ? lastWritten(all) : all
   const files = [...asSystemdReads(kept), ...filesOfSwitches(config, parsed)].map((file) =>
     onSystem(file, config.variant),
   )
-  return { files, zone: zoneOf(config, parsed), takesIn: othersTakenIn(config), ignored: whyIgnored(text, value) }
+  const machine = { files, zone: zoneOf(config, parsed), isMember: startsEtcd(config, parsed) }
+  return { ...machine, takesIn: othersTakenIn(config), ignored: whyIgnored(text, value) }
 }
 
 /** Older tools write these fields though they are empty. */
@@ -164,6 +190,9 @@ const DROP_IN_FIELDS = [
   ['coreos', 'drop-ins', 'content'],
   ['coreos', 'drop_ins', 'content'],
 ] as const
+
+const isElsewhere = ({ source, local, remote }: Resource): boolean =>
+  Boolean(local || remote || (source && !source.startsWith('data:')))
 
 /** Undefined: it has none. */
 function textOf(path: string, { inline, source, compression, local, remote }: Resource): string | undefined {

@@ -122,7 +122,7 @@ export function lineOf(parsed: Parsed, path: readonly (string | number)[]): numb
 }
 
 /** Of several in one line the later ones move down. */
-function inTheirLines(rows: readonly { readonly line: number; readonly text: string }[]): string {
+export function inTheirLines(rows: readonly { readonly line: number; readonly text: string }[]): string {
   const all: string[] = []
   for (const { line, text } of rows.toSorted((one, other) => one.line - other.line)) {
     all[Math.max(all.length, line - 1)] = text
