@@ -10,6 +10,7 @@ import { type NamedUnit, namesIn, unitsNamed, unusedApps } from '../reporting/un
 import { closestName } from '../runtime/meant.ts'
 import type { Schedule } from '../schedule/schedule.ts'
 import { doubtfulChannels } from '../schedule/slips.ts'
+import { windowsOfNoLength } from './no-length.ts'
 
 /**
  * A line each, with its place in the file.
@@ -20,7 +21,12 @@ export function doubtsAbout(written: Schedule, played: Schedule): readonly strin
   const files = written.steps.flatMap((step, index) =>
     'file' in step && kept.has(step) ? { name: `steps[${index}].file`, unit: step.unit, text: step.file } : [],
   )
-  return [...passedOverIn(files), ...misspeltApps(played.apps, unitsNamed(played)), ...doubtfulChannels(written)]
+  return [
+    ...passedOverIn(files),
+    ...misspeltApps(played.apps, unitsNamed(played)),
+    ...doubtfulChannels(written),
+    ...windowsOfNoLength(written.topology.machines),
+  ]
 }
 
 /** What fleet or systemd pass over in a unit's file. */

@@ -1,0 +1,22 @@
+import { expect, test } from '@jest/globals'
+import { QUICK } from '../machine/tuning.ts'
+import type { Schedule } from '../schedule/schedule.ts'
+import { doubtsAbout } from './doubts.ts'
+
+test('a schedule is warned of for a window of no length, and not for a short one', () => {
+  const doubts = (length: string): readonly string[] => {
+    const window = { start: '04:00', length }
+    const machines = [{ id: 'm0', roles: ['etcd'], group: '', strategy: 'etcd-lock', window }] as const
+    const schedule: Schedule = {
+      seatrial: 'schedule',
+      version: 1,
+      seed: 1,
+      topology: { machines },
+      tuning: QUICK,
+      steps: [],
+    }
+    return doubtsAbout(schedule, schedule)
+  }
+  expect(doubts('0h')).toEqual([expect.stringMatching(/^m0 has a window of no length, at 04:00: /)])
+  expect(doubts('1m')).toEqual([])
+})
