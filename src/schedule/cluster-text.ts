@@ -12,14 +12,20 @@ export interface ClusterText {
   readonly channel?: string | false
   readonly strategy?: Strategy
   readonly timeZone?: string
+  /** The members of etcd are configured as the others are. */
+  readonly membersAlike?: true
 }
 
-export function clusterText({ members, workers, window, boot, channel, strategy, timeZone }: ClusterText): string {
+export function clusterText(cluster: ClusterText): string {
+  const { members, workers, window, boot, channel, strategy, timeZone, membersAlike } = cluster
   /** A line that is in force, or one that shows how it would be. */
   const field = (name: string, value: string | false | undefined, example: string, says: string): string => {
     const line = value || value === false ? `${name}: ${JSON.stringify(value)}` : `# ${name}: ${example}`
     return `    ${line.padEnd(34)} # ${says}`
   }
+  const set = Object.entries({ window, timeZone, channel, strategy }).flatMap(([name, value]) =>
+    value || value === false ? `\n    ${name}: ${JSON.stringify(value)}` : [],
+  )
   return `# yaml-language-server: $schema=./node_modules/seatrial/schemas/cluster.json
 # A cluster, as seatrial takes it. An editor that knows the schema above completes and checks it.
 seatrial: cluster
@@ -29,7 +35,7 @@ boot: ${boot}
 
 # Machines of a group take turns to reboot.
 groups:
-  etcd: ${members}
+  etcd:${membersAlike ? `\n    machines: ${members}${set.join('')}` : ` ${members}`}
   app:
     machines: ${workers}
 ${field('max', undefined, '2', 'how many may reboot at once; absent: one')}

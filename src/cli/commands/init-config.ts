@@ -26,17 +26,12 @@ const MARKED =
 
 const OF_FLEETD = 'a group runs fleet where you write units: { role: web }, with its metadata'
 
-export interface Configured extends Partial<ClusterText> {
-  /** The files are those of a member of etcd. */
-  readonly isMember?: true
-}
-
 /**
  * @param paths the least important first
  * @param hasWindow one was typed, which replaces theirs
  * @throws UsageError where the machine would not go by them: its cluster would look sound, and is not
  */
-export function configuredBy(paths: readonly string[], hasWindow: boolean): Configured {
+export function configuredBy(paths: readonly string[], hasWindow: boolean): Partial<ClusterText> {
   const { files, zone: timeZone, isMember } = together(paths.map(read))
   const remarks = checkConfig(files).flatMap((checked) => checked.remarks.filter(isFault))
   refuse(remarks.filter(({ nature, says }) => nature === 'refused' && !(hasWindow && says.includes('REBOOT_WINDOW_'))))
@@ -50,7 +45,7 @@ export function configuredBy(paths: readonly string[], hasWindow: boolean): Conf
   if (cluster.window !== undefined && cluster.timeZone === undefined && !hasWindow) {
     warn(`${paint.yellow('mind')} ${NO_ZONE}`)
   }
-  return { ...cluster, ...(isMember && { isMember }) }
+  return { ...cluster, ...(isMember && { membersAlike: true }) }
 }
 
 function read(path: string): Provisioned<KnownFile> {

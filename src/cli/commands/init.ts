@@ -68,17 +68,16 @@ export async function initCommand(configs: readonly string[], options: InitOptio
     throw new UsageError(`--out ${out}: the file is YAML, expected a name that ends in .yaml`)
   }
   if (existsSync(out) && !force) throw new UsageError(`${out} is there already: --force replaces it`)
-  const { isMember, ...configured } = configuredBy(configs, given.window !== undefined)
-  const known = { ...configured, ...given }
+  const known = { ...configuredBy(configs, given.window !== undefined), ...given }
   const isAsking = process.stdin.isTTY && process.stdout.isTTY && Object.keys(known).length === 0
   const answers = isAsking ? await asked() : {}
   const usual = Object.fromEntries(QUESTIONS.map(({ name, usual: text }) => [name, text]))
   const cluster = { ...(usual as unknown as ClusterText), ...known, ...answers }
-  for (const remark of [...aboutItsWindow(cluster), ...(isMember ? [OF_MEMBERS] : [])]) {
+  for (const remark of [...aboutItsWindow(cluster), ...(cluster.membersAlike ? [OF_MEMBERS] : [])]) {
     warn(`${paint.yellow('mind')} ${remark}`)
   }
-  await writeText(out, clusterText(isMember ? withMembersAlike(cluster) : cluster))
-  if (configs.length > 0 && !isMember) print(OF_WORKERS)
+  await writeText(out, clusterText(cluster))
+  if (configs.length > 0 && !cluster.membersAlike) print(OF_WORKERS)
   print(`${out} is written: change it as you like. Next:`)
   print(`  npx seatrial plan ${out}              how long a rollout takes`)
   print(`  npx seatrial hunt --topology ${out}   what could go wrong`)
@@ -87,13 +86,6 @@ export async function initCommand(configs: readonly string[], options: InitOptio
 
 const OF_MEMBERS = 'the config starts etcd, so the group etcd is configured as the group app is'
 const OF_WORKERS = 'The group app is configured as the files say. The group etcd takes turns by the lock, at any time.'
-
-function withMembersAlike(cluster: ClusterText): ClusterText {
-  const { members, window, timeZone, channel, strategy } = cluster
-  const fields = Object.entries({ machines: Number(members), window, timeZone, channel, strategy })
-  const set = fields.flatMap(([name, value]) => ((value ?? '') === '' ? [] : `${name}: ${JSON.stringify(value)}`))
-  return { ...cluster, members: `{ ${set.join(', ')} }` }
-}
 
 function aboutItsWindow({ window: text, strategy = 'etcd-lock' }: ClusterText): readonly string[] {
   const window = problemOf(text) === undefined ? windowWith(parseTimes(text)) : undefined
