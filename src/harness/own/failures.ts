@@ -4,9 +4,18 @@ import { fieldOf, tagOf } from '../../runtime/shapes.ts'
 
 export const isAsync = (value: unknown): boolean => typeof value === 'function' && tagOf(value).startsWith('Async')
 
-/** Half a sentence, with the first line of the stack alone: those below it are ours. */
+/** The folder of our code, as stacks have it: in a URL, or as a path. */
+const OURS = import.meta.url.replace(/^file:\/\/|harness\/own\/[^/]+$/g, '')
+const NOT_OWN = [OURS, decodeURIComponent(OURS), '/node_modules/', '\\node_modules\\']
+
+/** What is built into the language or into Node has no file. */
+const isOwn = (line: string): boolean =>
+  /:\d+:\d+\)?$/.test(line) && !/(?:^|\()node:/.test(line) && !NOT_OWN.some((folder) => line.includes(folder))
+
+/** Half a sentence, with one line of the stack: the first of one's own, which may have called us or a package. */
 export function threw(error: unknown): string {
   const stack = fieldOf(error, 'stack')
-  const [what, where] = (typeof stack === 'string' ? stack : String(error)).split(/\n +at /)
+  const [what, ...lines] = (typeof stack === 'string' ? stack : String(error)).split(/\n +at /)
+  const where = lines.find(isOwn) ?? lines[0]
   return `threw ${what}${where === undefined ? '' : `, at ${where}`}`
 }
