@@ -7,10 +7,12 @@ import { forTheSlowest, type Tuning } from '../machine/tuning.ts'
 import { firstOf, join, now, type Program, record, sleep, spawn } from '../runtime/operation.ts'
 import type { Task } from '../runtime/task.ts'
 import { isFault } from '../schedule/kinds.ts'
+import { isOwnKind } from '../schedule/own-kinds.ts'
 import type { Schedule } from '../schedule/schedule.ts'
 import { range } from '../store/contract.ts'
 import { awaitEvent } from '../worlds/world.ts'
 import type { Orders } from './orders.ts'
+import { overdue } from './own/steps.ts'
 import { Quiescence } from './quiescence.ts'
 import { runStep } from './step-runner.ts'
 import { Storm } from './storm.ts'
@@ -47,7 +49,10 @@ export function* conduct(written: Schedule, { orders, tellsLate = false }: Condu
 
   storm.healing = true
   yield* phase('heal')
-  yield* all(steps)
+  if ((orders ?? schedule).steps.some(isOwnKind)) {
+    const healed = yield* firstOf({ ended: all(steps), late: overdue(storm.ownCalls, tuning.settleMs) })
+    if (healed.winner === 'late') return yield* phase('judge')
+  } else yield* all(steps)
   // a fault has not done its harm before the last call is made that it held up
   const lingersMs = quiescence.healedAt - (yield* now())
   if (lingersMs > 0) yield* sleep(lingersMs)

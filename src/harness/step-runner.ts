@@ -76,14 +76,15 @@ class StepRunner {
     yield* record<ConductorFact>({ kind: 'step.applied', ...this.#step })
     const [action, { setting }] = [actionOf(step), this.#storm.quiescence]
     const answered = yield* (
-      instead ?? (isOwnKind(action) ? applyOwnAction(action, step, setting) : action.apply(step, setting))
+      instead ??
+        (isOwnKind(action) ? applyOwnAction(this.#storm.ownCalls, action, step, setting) : action.apply(step, setting))
     )
     this.#storm.done()
     yield* record<ConductorFact>({ kind: 'operator.answered', ...this.#step, ...answered })
   }
 
   *fault(step: FaultStep): Program<void> {
-    const { schedule, targets, quiescence } = this.#storm
+    const { schedule, targets, quiescence, ownCalls } = this.#storm
     const own = targetsOf(step)
     const taken = own.find((each) => targets.has(each))
     if (taken !== undefined) {
@@ -93,7 +94,9 @@ class StepRunner {
     }
     for (const each of own) targets.set(each, this.#number)
     const fault = faultOf(step)
-    const applied = yield* isOwnKind(fault) ? applyOwnFault(fault, step, schedule) : fault.apply(step, schedule)
+    const applied = yield* isOwnKind(fault)
+      ? applyOwnFault(ownCalls, fault, step, schedule)
+      : fault.apply(step, schedule)
     if (typeof applied === 'string') {
       for (const each of own) targets.delete(each)
       this.#storm.done()

@@ -1,6 +1,7 @@
 // What the steps of one storm share.
 
 import type { Schedule } from '../schedule/schedule.ts'
+import type { UnderWay } from './own/steps.ts'
 import type { Quiescence } from './quiescence.ts'
 
 export class Storm {
@@ -10,6 +11,8 @@ export class Storm {
   healing = false
   /** What is under a fault now, and by which step. */
   readonly targets = new Map<string, number>()
+  /** What steps of one's own are doing now. */
+  readonly ownCalls: UnderWay = new Set()
   /** Steps that will still act by themselves: all but those that wait for a trigger, and those that are done. */
   #active = 0
 

@@ -4,7 +4,7 @@
 import type { Answered } from '../../actions/action.ts'
 import type { Applied, Observation } from '../../faults/fault.ts'
 import type { ConductorFact } from '../../history/event.ts'
-import { type Program, record } from '../../runtime/operation.ts'
+import { type Program, record, sleep } from '../../runtime/operation.ts'
 import {
   fieldOf,
   fields,
@@ -35,11 +35,19 @@ interface Kind {
 }
 
 /** @param given what `apply` takes */
-export function* applyOwnFault(fault: Kind, ...given: readonly unknown[]): Program<Applied | string> {
+export function* applyOwnFault(
+  underWay: UnderWay,
+  fault: Kind,
+  ...given: readonly unknown[]
+): Program<Applied | string> {
   const whose = `the fault ${fault.do}`
-  const applied = yield* called<object | string>({ whose, holder: fault, part: 'apply', given }, APPLIED, FAILED)
+  const applied = yield* called<object | string>(
+    { underWay, whose, holder: fault, part: 'apply', given },
+    APPLIED,
+    FAILED,
+  )
   if (typeof applied === 'string') return applied
-  const of = { whose, holder: applied, given: [] }
+  const of = { underWay, whose, holder: applied, given: [] }
   return {
     begun: () => called({ ...of, part: 'begun' }, OBSERVATION, UNSEEN),
     mend: () => called({ ...of, part: 'mend' }, ANYTHING, undefined),
@@ -47,12 +55,29 @@ export function* applyOwnFault(fault: Kind, ...given: readonly unknown[]): Progr
   }
 }
 
-export function applyOwnAction(action: Kind, ...given: readonly unknown[]): Program<Answered> {
-  const call = { whose: `the action ${action.do}`, holder: action, part: 'apply', given }
+export function applyOwnAction(underWay: UnderWay, action: Kind, ...given: readonly unknown[]): Program<Answered> {
+  const call = { underWay, whose: `the action ${action.do}`, holder: action, part: 'apply', given }
   return called<Answered>(call, ANSWERED, { outcome: 'unknown', detail: FAILED })
 }
 
+/** The calls of one storm that have not returned. */
+export type UnderWay = Set<OwnCall>
+
+/** How long they may outlast the storm, beyond the time for settling. In the simulation waiting costs next to nothing. */
+const PATIENCE_MS = 3_600_000
+
+/** Begins when the storm is over, and ends only where a call has not returned in time: then the trial cannot go on. */
+export function* overdue(underWay: UnderWay, settleMs: number): Program<void> {
+  const limitMs = settleMs + PATIENCE_MS
+  yield* sleep(limitMs)
+  while (underWay.size === 0) yield* sleep(limitMs) // a built-in step takes its time
+  const evidence = `it was still under way ${limitMs} ms after the storm`
+  for (const { whose, part } of underWay)
+    yield* harnessFault(`${part} of ${whose} does not return`, evidence, undefined)
+}
+
 interface OwnCall {
+  readonly underWay: UnderWay
   readonly whose: string
   readonly holder: object
   readonly part: string
@@ -60,10 +85,12 @@ interface OwnCall {
 }
 
 /** @param instead what the step goes on with where it fails */
-function* called<T>({ whose, holder, part, given }: OwnCall, shape: Shape, instead: T): Program<T> {
+function* called<T>(call: OwnCall, shape: Shape, instead: T): Program<T> {
+  const { underWay, whose, holder, part, given } = call
   const failed = (how: string, evidence: string) => harnessFault(`${part} of ${whose} ${how}`, evidence, instead)
   const own = fieldOf(holder, part)
   if (typeof own !== 'function') return yield* failed('cannot be called', `it ${FUNCTION(own)?.why}`)
+  underWay.add(call)
   try {
     const program: unknown = Reflect.apply(own, holder, given)
     const noProgram = PROGRAM(program)
@@ -73,6 +100,8 @@ function* called<T>({ whose, holder, part, given }: OwnCall, shape: Shape, inste
     return found ? yield* failed('gave no answer', returnedWrong('what it returns', found)) : answer
   } catch (error) {
     return yield* failed('failed', `it ${threw(error)}`)
+  } finally {
+    underWay.delete(call)
   }
 }
 
