@@ -9,6 +9,7 @@ export type { HuntOptions, HuntOutcome } from './harness/hunt.ts'
 export type { HuntTally } from './harness/hunt-tally.ts'
 export { minimise, type Minimised, type MinimiseOptions } from './harness/minimise/minimise.ts'
 export { openUpdateService, updateEngine } from './harness/own/rules.ts'
+export { parseSchedule } from './harness/own/schedules.ts'
 export { hunt, judge, runTrial, runTrialNow } from './harness/own/trials.ts'
 export type { Tried } from './harness/trial.ts'
 export type { Event, EventOf, Fact, LockFact, MachineFact, RolloutFact, UpdateFact } from './history/event.ts'
@@ -53,7 +54,7 @@ export {
   wallClock,
 } from './runtime/operation.ts'
 export { cluster, type DrawnFleet, type DrawnUpdates, type Pace, type ScheduleOptions } from './schedule/arbitrary.ts'
-export { formatSchedule, parseSchedule, ScheduleInvalid } from './schedule/codec.ts'
+export { formatSchedule, ScheduleInvalid } from './schedule/codec.ts'
 export { defineAction, defineFault, type OwnAction, type OwnFault, type OwnKinds } from './schedule/own-kinds.ts'
 export type { Schedule, Step, When } from './schedule/schedule.ts'
 export {

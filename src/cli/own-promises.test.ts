@@ -4,7 +4,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, expect, test } from '@jest/globals'
+import { passingSample } from '../reporting/sample-result.ts'
 import { ownPromises } from './own-promises.ts'
+import { refuseTypos } from './slips.ts'
 
 const folders: string[] = []
 afterAll(() => folders.forEach((folder) => rmSync(folder, { recursive: true })))
@@ -32,6 +34,15 @@ test.each([
   [`export default { invariants: ${mine} }`, 'invariants is no list'],
   ['export default {', 'cannot be loaded'],
 ])('%s is refused', async (text, why) => await expect(ownPromises(folderWith(text))).rejects.toThrow(why))
+
+test('a schedule may expect them', async () => {
+  const goal = `{ id: 'my-goal', says: 'it is', met: () => undefined }`
+  await ownPromises(folderWith(`export default { invariants: [${mine}], goals: [${goal}] }`))
+  const expecting = (id: string) => () =>
+    refuseTypos('s.json', { ...passingSample().schedule, steps: [], expect: { violated: ['mine'], goals: [id] } })
+  expect(expecting('my-goal')).not.toThrow()
+  expect(expecting('my-gaol')).toThrow('did you mean "my-goal"')
+})
 
 const main = fileURLToPath(new URL('main.ts', import.meta.url))
 const env = { ...process.env, NODE_OPTIONS: '' }

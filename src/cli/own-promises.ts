@@ -4,8 +4,9 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { OwnPromises } from '../harness/judge.ts'
-import { addKinds, type OwnKinds } from '../schedule/own-kinds.ts'
+import type { OwnKinds } from '../schedule/own-kinds.ts'
 import { UsageError } from './exit.ts'
+import { addOwnKinds } from '../harness/own/kinds.ts'
 import { checkedPromises } from '../harness/own/promises.ts'
 import { whyUnloadable } from './unloadable.ts'
 
@@ -13,6 +14,11 @@ export type Config = OwnPromises & OwnKinds
 
 const KNOWN = ['invariants', 'goals', 'faults', 'actions']
 const FILES = ['ts', 'mts', 'cts', 'js', 'mjs', 'cjs'].map((ending) => `seatrial.config.${ending}`)
+
+let known: OwnPromises = {}
+
+/** Those that were loaded, as they are before any schedule is read. */
+export const knownPromises = (): OwnPromises => known
 
 /**
  * @param folder where the file may be
@@ -34,7 +40,8 @@ export async function ownPromises(folder = '.'): Promise<OwnPromises> {
   const own = config as Config
   try {
     const promises = checkedPromises(own)
-    addKinds(own)
+    addOwnKinds(own, (why, options) => new UsageError(`${file}: ${why}`, options))
+    known = promises
     return promises
   } catch (cause) {
     if (!(cause instanceof RangeError)) throw cause

@@ -7,14 +7,20 @@ import { suggestion } from '../runtime/meant.ts'
 import type { Schedule } from '../schedule/schedule.ts'
 import { slipsIn } from '../schedule/slips.ts'
 import { UsageError } from './exit.ts'
+import { knownPromises } from './own-promises.ts'
 
 /** @throws UsageError */
 export function refuseTypos(file: string, schedule: Schedule): void {
   const { violated = [], goals: met = [] } = schedule.expect ?? {}
+  const own = knownPromises()
+  const [promises, situations] = [
+    [...invariants, ...(own.invariants ?? [])],
+    [...goals, ...(own.goals ?? [])],
+  ]
   const found = [
     ...slipsIn(schedule),
-    ...violated.flatMap((id, index) => strange(`expect.violated[${index}]`, 'invariant', id, invariants)),
-    ...met.flatMap((id, index) => strange(`expect.goals[${index}]`, 'goal', id, goals)),
+    ...violated.flatMap((id, index) => strange(`expect.violated[${index}]`, 'invariant', id, promises)),
+    ...met.flatMap((id, index) => strange(`expect.goals[${index}]`, 'goal', id, situations)),
   ]
   refuse(file, found)
 }

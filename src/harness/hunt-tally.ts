@@ -1,5 +1,7 @@
 // What a hunt has seen so far, in numbers.
 
+import type { Event } from '../history/event.ts'
+import { isOwnKind } from '../schedule/own-kinds.ts'
 import type { Schedule } from '../schedule/schedule.ts'
 import { shortestOf } from '../schedule/shortest.ts'
 import { onlyUntried, onlyWaits, openBesideWaits } from './judge.ts'
@@ -41,6 +43,8 @@ export interface HuntTally {
   readonly goals: Readonly<Record<string, number>>
   /** How often each kind of step was applied. */
   readonly steps: Readonly<Record<string, number>>
+  /** How many of those, of kinds of one's own, were not seen to begin or not answered ok. Absent: none. */
+  readonly inVain?: Readonly<Record<string, number>>
   /** Kinds of events of which one followed the other on a machine, such as `boot.good > lock.released`. Only where asked for. */
   readonly pairs?: readonly string[]
   readonly covered?: Covered
@@ -57,6 +61,7 @@ export class Tally {
   readonly #broken: Record<string, number> = {}
   readonly #goals: Record<string, number> = {}
   readonly #steps: Record<string, number> = {}
+  readonly #inVain: Record<string, number> = {}
   readonly #pairs: Pairs | undefined
 
   constructor({ pairs = false }: { readonly pairs?: boolean } = {}) {
@@ -80,8 +85,11 @@ export class Tally {
     for (const { id, met } of judgement.goals) this.#goals[id] = (this.#goals[id] ?? 0) + (met ? 1 : 0)
     for (const event of recording.events) {
       if (event.kind !== 'step.applied') continue
-      const kind = schedule.steps[event.step - 1]?.do
-      if (kind !== undefined) this.#steps[kind] = (this.#steps[kind] ?? 0) + 1
+      const step = schedule.steps[event.step - 1]
+      if (step === undefined) continue
+      this.#steps[step.do] = (this.#steps[step.do] ?? 0) + 1
+      if (isOwnKind(step) && !tookEffect(event.step, recording.events))
+        this.#inVain[step.do] = (this.#inVain[step.do] ?? 0) + 1
     }
     this.#pairs?.add(recording.events)
   }
@@ -95,7 +103,7 @@ export class Tally {
       waiting: this.#waiting,
       ...(this.#shortestUndecided && { shortestUndecided: this.#shortestUndecided }),
       judged: { ...this.#judged },
-      ...ifAny({ ...this.#broken }, { ...this.#open }),
+      ...ifAny({ ...this.#broken }, { ...this.#open }, { ...this.#inVain }),
       goals: { ...this.#goals },
       steps: { ...this.#steps },
       ...(this.#pairs && { pairs: this.#pairs.all }),
@@ -103,12 +111,23 @@ export class Tally {
   }
 }
 
-const ifAny = (broken: Readonly<Record<string, number>>, open: Readonly<Record<string, number>>) => ({
+/** @param step its place in the schedule, from 1 */
+const tookEffect = (step: number, events: readonly Event[]): boolean =>
+  events.some((event) =>
+    event.kind === 'step.witnessed'
+      ? event.step === step && event.what === 'begin' && event.verdict === 'seen'
+      : event.kind === 'operator.answered' && event.step === step && event.outcome === 'ok',
+  )
+
+type Counts = Readonly<Record<string, number>>
+
+const ifAny = (broken: Counts, open: Counts, inVain: Counts) => ({
   ...(Object.keys(broken).length > 0 && { broken }),
   ...(Object.keys(open).length > 0 && { open }),
+  ...(Object.keys(inVain).length > 0 && { inVain }),
 })
 
-const COUNTS = ['judged', 'broken', 'open', 'goals', 'steps'] as const
+const COUNTS = ['judged', 'broken', 'open', 'goals', 'steps', 'inVain'] as const
 
 /** What several have seen together, `ms` after they began. */
 export function together(tallies: Iterable<HuntTally>, ms: number): HuntTally {
@@ -119,6 +138,7 @@ export function together(tallies: Iterable<HuntTally>, ms: number): HuntTally {
     open: {},
     goals: {},
     steps: {},
+    inVain: {},
   }
   let covered: Covered | undefined
   let shortestUndecided: Undecided | undefined
@@ -133,11 +153,11 @@ export function together(tallies: Iterable<HuntTally>, ms: number): HuntTally {
       for (const [id, times] of Object.entries(tally[kind] ?? {})) counts[kind][id] = (counts[kind][id] ?? 0) + times
     }
   }
-  const { broken, open, ...others } = counts
+  const { broken, open, inVain, ...others } = counts
   return {
     ...sum,
     ...others,
-    ...ifAny(broken, open),
+    ...ifAny(broken, open, inVain),
     ms,
     ...(covered && { covered }),
     ...(shortestUndecided && { shortestUndecided }),

@@ -40,6 +40,7 @@ export function joinHunts(hunts: readonly Hunted[], lost: readonly string[] = []
   })
   const broken = counts(counted.map(({ hunt }) => hunt.broken ?? {}))
   const open = counts(counted.map(({ hunt }) => hunt.open ?? {}))
+  const inVain = counts(counted.map(({ hunt }) => hunt.inVain ?? {}))
   const shortestUndecided = shortestOf(counted.map(({ hunt }) => hunt.shortestUndecided))
   const missing = [...new Set([...lost, ...lostBefore, ...counted.flatMap(failuresIn), ...missingOf(shares)])]
   return {
@@ -51,6 +52,7 @@ export function joinHunts(hunts: readonly Hunted[], lost: readonly string[] = []
       virtualMs: sum((hunt) => hunt.virtualMs),
       goals: counts(counted.map(({ hunt }) => hunt.goals)),
       steps: counts(counted.map(({ hunt }) => hunt.steps)),
+      ...(Object.keys(inVain).length > 0 && { inVain }),
       violated: [...new Set(runs.flatMap(brokenIn))],
       undecided: sum((hunt) => hunt.undecided),
       waiting: sum((hunt) => hunt.waiting ?? 0),

@@ -78,6 +78,7 @@ const hunt = z.object({
   virtualMs: z.number(),
   goals: counts,
   steps: counts,
+  inVain: counts.exactOptional(),
   violated: ids,
   undecided: z.number(),
   waiting: z.number().exactOptional(),

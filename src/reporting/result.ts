@@ -72,6 +72,8 @@ export interface HuntSummary {
   readonly goals: Readonly<Record<string, number>>
   /** For each kind of step, how often it was applied. */
   readonly steps: Readonly<Record<string, number>>
+  /** How many of those, of kinds of one's own, were not seen to begin or not answered ok. Absent: none, or an older version hunted. */
+  readonly inVain?: Readonly<Record<string, number>>
   readonly violated: readonly string[]
   readonly undecided: number
   /** So many of them for nothing but machines that still waited to reboot. Absent where an older version hunted. */

@@ -1,5 +1,6 @@
 // Faults and actions of one's own. They join the built-in ones: schedules may name them, hunts draw them, reports speak of them.
 
+import type { z } from 'zod'
 import type { Action } from '../actions/action.ts'
 import { actions } from '../actions/index.ts'
 import type { Fault } from '../faults/fault.ts'
@@ -32,15 +33,25 @@ export const defineAction = <Fields extends StepFields>(action: Action<Fields>):
   kind: 'action',
 })
 
-const added = new Set<object>()
+type Sort = 'fault' | 'action'
 
-export const isOwnKind = (kind: object): boolean => added.has(kind)
+/** As they were given, by their names. */
+const added = new Map<string, OwnFault | OwnAction>()
+
+export const isOwnKind = (kind: { readonly do: string }): boolean => added.has(kind.do)
+
+/** All that this process knows. */
+export const addedKinds = (): OwnKinds => ({
+  faults: [...added.values()].filter((kind): kind is OwnFault => Object.hasOwn(faults, kind.do)),
+  actions: [...added.values()].filter((kind): kind is OwnAction => Object.hasOwn(actions, kind.do)),
+})
 
 /**
  * From here on this process knows them. To add the same ones again does nothing.
+ * @param checked what is listed in the place of each
  * @throws RangeError where one lacks a field, or its name is taken
  */
-export function addKinds(own: OwnKinds): void {
+export function addKinds(own: OwnKinds, checked: (kind: OwnFault | OwnAction, sort: Sort) => object): void {
   const lists = [
     ['fault', faults, own.faults ?? []],
     ['action', actions, own.actions ?? []],
@@ -49,12 +60,13 @@ export function addKinds(own: OwnKinds): void {
     if (!Array.isArray(list)) throw new RangeError(`${sort}s is no list, expected [ … ]`)
     for (const [index, kind] of (list as readonly unknown[]).entries()) refuseUnfit(kind, sort, `${sort}s[${index}]`)
   }
-  for (const [, registry, list] of lists) {
+  for (const [sort, registry, list] of lists) {
     for (const kind of list) {
-      if (added.has(kind)) continue
+      if (added.get(kind.do) === kind) continue
       if (Object.hasOwn(kinds, kind.do)) throw new RangeError(`a kind of step is called "${kind.do}" already`)
-      for (const each of [registry, kinds]) Object.assign(each, { [kind.do]: kind })
-      added.add(kind)
+      const listed = { [kind.do]: checked(kind, sort) }
+      for (const each of [registry, kinds]) Object.assign(each, listed)
+      added.set(kind.do, kind)
     }
   }
 }
@@ -63,7 +75,7 @@ const NEEDED = ['words', 'arbitrary', 'apply']
 const OPTIONAL = ['notApplicable', 'canMoveTo', 'simpler', 'targets', 'cutsOff', 'aftermath']
 
 /** What types would tell, where nobody checks them: a hunt would stumble over it later, in our source. */
-function refuseUnfit(kind: unknown, sort: 'fault' | 'action', place: string): void {
+function refuseUnfit(kind: unknown, sort: Sort, place: string): void {
   const valueOf = (field: string): unknown => Reflect.get(Object(kind), field)
   const name = valueOf('do')
   if (typeof name !== 'string') throw new RangeError(`${place} has no do, expected its name in schedules`)
@@ -74,6 +86,8 @@ function refuseUnfit(kind: unknown, sort: 'fault' | 'action', place: string): vo
   if (valueOf('kind') === other) refuse(` belongs in ${other}s`)
   for (const field of ['schema', ...NEEDED]) if (valueOf(field) === undefined) refuse(` has no ${field}`)
   if (!('safeParse' in Object(valueOf('schema')))) refuse(': its schema is none of zod')
+  if (losesItsName(valueOf('schema') as Partial<z.ZodObject>))
+    refuse(`: its schema has no field do, expected do: z.literal('${name}')`)
   for (const field of [...NEEDED, ...OPTIONAL]) {
     const value = valueOf(field)
     if (value === undefined) continue
@@ -83,3 +97,7 @@ function refuseUnfit(kind: unknown, sort: 'fault' | 'action', place: string): vo
     refuse(`: ${field} is async, expected ${expected}`)
   }
 }
+
+/** An object of zod refuses or drops a field that it does not know, unless it is a loose one. */
+const losesItsName = ({ shape, def }: Partial<z.ZodObject>): boolean =>
+  shape !== undefined && def !== undefined && !('do' in shape) && (def.catchall?._zod.def.type ?? 'never') === 'never'

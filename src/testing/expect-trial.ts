@@ -2,6 +2,7 @@
 
 import { performance } from 'node:perf_hooks'
 import { inTurns } from '../cli/in-turns.ts'
+import { addOwnKinds } from '../harness/own/kinds.ts'
 import { checkedPieces } from '../harness/own/pieces.ts'
 import { mistakeIn } from '../harness/own/platform.ts'
 import { guardedSim } from '../cli/subject.ts'
@@ -10,7 +11,6 @@ import { type HuntTally, Tally } from '../harness/hunt-tally.ts'
 import { goalsMissed, onlyWaits } from '../harness/judge.ts'
 import { runTrialNow, type Tried } from '../harness/trial.ts'
 import type { Platform } from '../machine/platform.ts'
-import { addKinds } from '../schedule/own-kinds.ts'
 import type { Schedule } from '../schedule/schedule.ts'
 import type { Broken, neverJudged, reportOf } from './failure.ts'
 import {
@@ -66,7 +66,7 @@ export function expectTrial(given: Platform): TrialExpectation {
   const toHoldOn: TrialExpectation['toHoldOn'] = async (schedule, options = {}) => {
     const at = stackBelow(toHoldOn)
     const { out, timeoutMs, faults, actions, mayWait, ...own } = checked(options, ON_ONE_SCHEDULE)
-    addKinds({ faults, actions })
+    addOwnKinds({ faults, actions })
     refuseWrongSchedule(schedule)
     const time = await timeOfTest(timeoutMs)
     const tried = runTrialNow(guardedSim, schedule, platform, own)
@@ -113,7 +113,7 @@ async function timeOfTest(timeoutMs: number | undefined): Promise<TimeOfTest> {
 async function huntInTime(platform: Platform, options: ToHoldOptions, at: string): Promise<HuntTally> {
   const { runs = Infinity, seed = 1, out, timeoutMs, faults, actions, ...drawn } = checked(options, OPTIONS)
   refuseIdle(drawn, platform)
-  addKinds({ faults, actions })
+  addOwnKinds({ faults, actions })
   const time = await timeOfTest(timeoutMs)
   const { limitMs, passedMs } = time
   const isEndless = limitMs === Infinity && Number(runs) === Infinity

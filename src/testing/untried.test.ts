@@ -5,7 +5,7 @@ import { held, type Invariant, undecided } from '../invariants/invariant.ts'
 import { reference } from '../machine/reference.ts'
 import { QUICK } from '../machine/tuning.ts'
 import { cluster } from '../schedule/arbitrary.ts'
-import { defineFault } from '../schedule/own-kinds.ts'
+import { defineAction, defineFault } from '../schedule/own-kinds.ts'
 import type { Schedule } from '../schedule/schedule.ts'
 import { expectTrial } from './expect-trial.ts'
 
@@ -123,4 +123,20 @@ test('a fault of one’s own that never took effect is warned of, unless it is l
     expect.stringContaining('no step "never" was applied in 3 schedules'),
     expect.stringContaining('no step "never" was applied in 1 schedule'),
   ])
+})
+
+test('an action of one’s own that was never answered ok is warned of', async () => {
+  const refused = defineAction({
+    do: 'refused',
+    schema: z.strictObject({ do: z.literal('refused') }),
+    arbitrary: () => undefined,
+    words: () => 'ask in vain',
+    // eslint-disable-next-line require-yield
+    *apply() {
+      return { outcome: 'fail', detail: 'no' }
+    },
+  })
+  const steps = [...oneReboot.steps, { when: { at: 0 }, do: 'refused' }] as Schedule['steps']
+  await trial.toHoldOn({ ...oneReboot, steps }, { actions: [refused] })
+  expect(warnings).toEqual([expect.stringContaining('no step "refused" was seen to take effect in 1 schedule')])
 })

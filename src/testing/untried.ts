@@ -2,11 +2,10 @@
 
 import type { HuntTally } from '../harness/hunt-tally.ts'
 import { openBesideWaits } from '../harness/judge.ts'
+import { schedules, untriedKinds } from '../harness/own/untried.ts'
 import type { Tried } from '../harness/trial.ts'
 import type { Invariant } from '../invariants/invariant.ts'
 import type { OnOneSchedule } from './options.ts'
-
-const schedules = (count: number): string => `${count} schedule${count === 1 ? '' : 's'}`
 
 /** Keeps for each of some promises the shortest run that left it undecided. */
 export class OpenPromises {
@@ -59,18 +58,11 @@ export function tooFewRuns({ runs }: HuntTally, asked: number): readonly string[
  * Promises and kinds of step of one's own of which the runs say nothing.
  * @param isWanted whether steps of this kind were to be played
  */
-export function untried(
-  { runs, judged, steps }: HuntTally,
-  { invariants, faults, actions }: OnOneSchedule,
-  isWanted: (kind: string) => boolean,
-): readonly string[] {
-  const promises = (invariants ?? []).filter(({ id }) => !judged[id])
-  const kinds = [...(faults ?? []), ...(actions ?? [])].filter((kind) => isWanted(kind.do) && !steps[kind.do])
+export function untried(tally: HuntTally, own: OnOneSchedule, isWanted: (kind: string) => boolean): readonly string[] {
+  const promises = (own.invariants ?? []).filter(({ id }) => !tally.judged[id])
   return [
-    ...promises.map(({ id }) => `${id} had no case in ${schedules(runs)}: nothing says that it holds`),
-    ...kinds.map(
-      (kind) => `no step "${kind.do}" was applied in ${schedules(runs)}: none was there, or each was skipped`,
-    ),
+    ...promises.map(({ id }) => `${id} had no case in ${schedules(tally.runs)}: nothing says that it holds`),
+    ...untriedKinds(tally, own, isWanted),
   ]
 }
 

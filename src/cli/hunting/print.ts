@@ -3,11 +3,13 @@
 import type { HuntOutcome } from '../../harness/hunt.ts'
 import type { Covered, HuntTally } from '../../harness/hunt-tally.ts'
 import type { OwnPromises } from '../../harness/judge.ts'
+import { untriedKinds } from '../../harness/own/untried.ts'
 import { goals } from '../../invariants/goals.ts'
 import { invariants } from '../../invariants/index.ts'
 import { printableLine } from '../../reporting/printable.ts'
 import type { HuntEnd, RunResult } from '../../reporting/result.ts'
 import { count } from '../../reporting/time-words.ts'
+import { addedKinds } from '../../schedule/own-kinds.ts'
 import { UNDECIDED } from '../run-files.ts'
 import { render } from '../show.ts'
 import { paint, print } from '../terminal.ts'
@@ -83,6 +85,10 @@ const whyQuiet = (quiet: HuntJob['quiet']): string =>
     ? `${count(quiet.patience, 'schedule')} in a row showed nothing new`
     : 'as many schedules again showed no other bug; --all hunts on until its time is up'
 
+/** By `--without`, of all hunts that were joined. */
+const isLeftOut = (kind: string, { hunt }: RunResult): boolean =>
+  hunt?.shares?.every(({ options }) => /--without (\S+)/.exec(options)?.[1]?.split(',').includes(kind)) ?? false
+
 function printHeld(result: RunResult, tally: HuntTally, own: OwnPromises): void {
   const { judgement, hunt } = result
   const promises = [...invariants, ...(own.invariants ?? [])]
@@ -102,6 +108,8 @@ function printHeld(result: RunResult, tally: HuntTally, own: OwnPromises): void 
     `${paint.dim('kept')}     ${kept.map(({ id, cases }) => `${id} (${count(tally.judged[id] ?? 0, cases)})`).join(', ')}`,
   )
   if (untried.length > 0) print(`${paint.yellow('untried')}  ${untried.map(({ id }) => id).join(', ')}`)
+  for (const says of untriedKinds(tally, addedKinds(), (kind) => !isLeftOut(kind, result)))
+    print(`${paint.yellow('untried')}  ${printableLine(says)}`)
   const met = situations.filter(({ id }) => (tally.goals[id] ?? 0) > 0)
   const missed = situations.filter(({ id }) => (tally.goals[id] ?? 0) === 0)
   print(`${paint.dim('met')}      ${met.map(({ id }) => `${id} (${tally.goals[id]})`).join(', ')}`)

@@ -3,7 +3,7 @@
 import { expect, test } from '@jest/globals'
 import { z } from 'zod'
 import * as seatrial from '../../index.ts'
-import { addKinds } from '../../schedule/own-kinds.ts'
+import { addOwnKinds } from './kinds.ts'
 
 const { reference, simWorld, ENGINE_RULES, SERVER_RULES } = seatrial
 
@@ -142,7 +142,7 @@ test.each([
   ['actions', oops, /^apply of the action .* threw Error: oops/],
   ['actions', () => answering('done'), /^apply of the action .* expected \{ outcome, detail \}/],
 ])('a step of one’s own that fails is a harness fault, and its run is kept: %s %#', (list, apply, says) => {
-  addKinds({ [list]: [kind({ apply })] })
+  addOwnKinds({ [list]: [kind({ apply })] })
   const steps = [{ when: { at: 0 }, do: `own-${made}`, ...(list === 'faults' && { forMs: 100 }) }] as never
   const tried = play({}, {}, { ...oneReboot, steps })
   expect(whyUnsound(tried)).toMatch(says)
@@ -157,5 +157,5 @@ test.each([
   [{ kind: 'action' }, /belongs in actions/],
   [{ do: undefined }, /^faults\[0\] has no do/],
 ])('a kind of step that cannot work is refused: %#', (fields, says) => {
-  expect(() => addKinds({ faults: [kind(fields)] })).toThrow(says)
+  expect(() => addOwnKinds({ faults: [kind(fields)] })).toThrow(says)
 })
