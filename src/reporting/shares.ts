@@ -23,9 +23,59 @@ interface Known {
  * @returns the others in an order of their own, and what they cover together
  * @throws HuntsOverlap
  */
-export function joinShares<T extends WithHunt>(
-  hunts: readonly T[],
-): { readonly counted: readonly T[]; readonly shares: readonly HuntShare[] } {
+export function joinShares<T extends WithHunt>(hunts: readonly T[]): Counted<T> {
+  const { counted, shares } = eachOnce(hunts)
+  const splits = shares.flatMap((share) => measure(share, counted) ?? [])
+  const within = new Set(
+    splits.filter((one) => splits.some((other) => contains(other, one))).flatMap(({ hunts: its }) => its),
+  )
+  return within.size === 0 ? { counted, shares } : eachOnce(counted.filter((hunted) => !within.has(hunted)))
+}
+
+interface Counted<T> {
+  readonly counted: readonly T[]
+  readonly shares: readonly HuntShare[]
+}
+
+/** A seed and its options draw one row of schedules, into however many shares that is split. This is one such split. */
+interface Split<T> {
+  readonly share: HuntShare
+  readonly hunts: readonly T[]
+  /** It has looked at no schedule after this one. */
+  readonly reach: number
+  /** Whether it has looked at every one up to there. */
+  readonly isWhole: boolean
+}
+
+/** Undefined where nobody can tell: time has ended it somewhere, or it is summed up with other hunts already. */
+function measure<T extends WithHunt>(share: HuntShare, counted: readonly T[]): Split<T> | undefined {
+  const hunts = counted.filter(({ hunt }) => hunt.shares?.some((each) => keyOf(each) === keyOf(share)))
+  if (hunts.some(({ hunt }) => hunt.shares?.length !== 1)) return undefined
+  const seen = hunts.reduce((sum, { hunt }) => sum + hunt.runs, 0)
+  const reach = share.runs ?? (share.of === 1 && hunts[0]?.hunt.ended === 'runs' ? seen : 0)
+  return reach === 0 ? undefined : { share, hunts, reach, isWhole: share.done.length === share.of && seen === reach }
+}
+
+/** Of two that looked at the very same, the one with fewer shares stands for both. */
+function contains<T>(one: Split<T>, other: Split<T>): boolean {
+  if (!one.isWhole || rowOf(one.share) !== rowOf(other.share)) return false
+  return one.reach === other.reach ? !other.isWhole || one.share.of < other.share.of : one.reach > other.reach
+}
+
+const rowOf = ({ seed, options }: HuntShare): string => JSON.stringify([seed, options])
+
+/** Where splits of the same schedules were all counted, since none is known to have all of another: which, in words. */
+export const overlapsIn = (shares: readonly HuntShare[]): readonly string[] =>
+  [...Map.groupBy(shares, rowOf).values()].flatMap((alike) => {
+    const ways = alike.map(({ of }) => of).toSorted((a, b) => a - b)
+    const each = ways.map((of) => (of === 1 ? 'in one piece' : `in ${of} shards`)).join(' and ')
+    return ways.length > 1
+      ? [`seed ${alike[0]?.seed} was hunted ${each}: schedules that these have in common count more than once`]
+      : []
+  })
+
+/** Among hunts that are split alike. */
+function eachOnce<T extends WithHunt>(hunts: readonly T[]): Counted<T> {
   const all = new Map<string, Known>()
   const counted: T[] = []
   const most = mostRuns(hunts.flatMap(({ hunt }) => hunt.shares ?? []))

@@ -224,3 +224,32 @@ test('says of which hunt the time was up before its --runs', async () => {
   await merge('short')
   expect(said(process.stdout)).toMatch(/^ended +\S+short: its time was up before 5,000 schedules/m)
 })
+
+/** A shard of seed 7, whose hunt has so many `--runs`. */
+const piece = (index: number, of: number, runs: number, run?: RunResult) =>
+  hunted(`${of}/${index}`, { runs: runs / of, shares: [{ seed: 7, options: '', of, done: [index], runs }] }, run)
+
+test('the same schedules count once, however they were split', async () => {
+  await hunted('plain', { ...night(7), runs: 128 }, find('a'))
+  await piece(1, 1, 64)
+  await piece(1, 2, 128, find('a'))
+  await piece(2, 2, 128)
+  for (const index of [1, 2, 3]) await piece(index, 3, 192, index === 1 ? find('a') : undefined)
+  const cases = { 'plain 2': 128, '2 plain': 128, '2 1': 128, 'plain 2/2': 128, '1 2 3 plain': 192, '2/1 3': 192 }
+  for (const [names, runs] of Object.entries(cases)) {
+    await merge(...names.split(' '))
+    expect([names, merged().hunt]).toMatchObject([names, { runs, finds: [{ times: 1 }] }])
+    expect(merged().hunt?.missing).toBeUndefined()
+  }
+  expect(said(process.stderr)).toBe('')
+})
+
+test('says that splits overlap where neither is known to have all of the other', async () => {
+  await hunted('timed', { ...night(7), runs: 640, ended: 'time' }) // a campaign's shares leave gaps
+  await hunted('plain', night(7))
+  await piece(1, 2, 128)
+  await piece(2, 2, 128)
+  expect([await merge('timed', '2'), merged().hunt?.runs]).toEqual([0, 768])
+  expect([await merge('plain', '2/1'), merged().hunt?.missing]).toEqual([3, ['shard 2/2 of seed 7']])
+  expect(said(process.stderr).match(/seed 7 was hunted in one piece and in 2 shards: /g)).toHaveLength(2)
+})

@@ -7,7 +7,7 @@ import { causeOf } from '../../invariants/fingerprint.ts'
 import { type Hunted, joinHunts, runOf } from '../../reporting/hunted.ts'
 import { printableLine } from '../../reporting/printable.ts'
 import type { RunResult } from '../../reporting/result.ts'
-import { HuntsOverlap, joinShares, mismatchesIn, unequalRunsIn } from '../../reporting/shares.ts'
+import { HuntsOverlap, joinShares, mismatchesIn, overlapsIn, unequalRunsIn } from '../../reporting/shares.ts'
 import { EXIT, exitOf, type ExitCode, UsageError } from '../exit.ts'
 import { OF_A_RUN } from '../run-files.ts'
 import { writeHunt } from '../hunt-directory.ts'
@@ -48,7 +48,8 @@ export async function mergeCommand(given: readonly string[], { out, json = false
   const joined = joinedFrom(hunts, lost)
   const { counted } = joinShares(hunts)
   const unequal = unequalRunsIn(counted.flatMap(({ hunt }) => hunt.shares ?? []))
-  for (const why of [...mismatchesIn(joined.hunt.shares ?? []), ...unequal]) {
+  const { shares = [] } = joined.hunt
+  for (const why of [...mismatchesIn(shares), ...overlapsIn(shares), ...unequal]) {
     warn(`${paint.yellow('mind')}     ${printableLine(why)}`)
   }
   const [first] = joined.runs
