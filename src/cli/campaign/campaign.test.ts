@@ -1,6 +1,5 @@
 // One hunt on many machines, around a real Redis server: every schedule is judged once, whoever comes, goes and dies.
 
-import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -10,6 +9,7 @@ import { afterAll, beforeAll, describe, expect, test } from '@jest/globals'
 import { begin, type Wanted } from './begin.ts'
 import { fingerprintOf, loadedFor } from './fingerprint.ts'
 import { type Campaign, Keys, queueOf } from './campaign.ts'
+import { seatrial } from './command-fixture.ts'
 import { judgeFor } from './judge.ts'
 import { Lead } from './lead.ts'
 import { addressOf, Connection } from './queue.ts'
@@ -134,6 +134,7 @@ withRedis('a campaign', () => {
 
   test('whose time is up is whole, and says nothing of a promise that it has not put to the test', async () => {
     const { campaign, lead } = await filled('late', { endsAt: 1 })
+    await new Keys(connection, 'late').change({ ...campaign, endsAt: Number.MAX_SAFE_INTEGER }) // for its worker
     const leaves = new AbortController()
     const sums = { seed: 7, runs: 64, ms: 1, virtualMs: 1, undecided: 0, goals: {}, steps: {}, violated: [] }
     const shares = [{ seed: 7, options: '--invariant no-crash', of: 3, done: [1] }]
@@ -247,34 +248,3 @@ withRedis('a campaign whose server fails writes what it has', () => {
     expect(lead.said()).not.toMatch(/^ +at /m)
   })
 })
-
-interface Running {
-  readonly child: ChildProcess
-  readonly end: Promise<number | null>
-  readonly said: () => string
-  /** Resolves once it has said so. */
-  says(text: string): Promise<void>
-}
-
-function seatrial(...options: readonly string[]): Running {
-  const env = { ...process.env, NODE_OPTIONS: '' }
-  const child = spawn(process.execPath, [path('../main.ts'), 'hunt', ...options], { env })
-  let output = ''
-  const waiting = new Map<string, () => void>()
-  for (const stream of [child.stdout, child.stderr]) {
-    stream.on('data', (text) => {
-      output += String(text)
-      for (const [wanted, go] of waiting) if (output.includes(wanted)) go()
-    })
-  }
-  const end = new Promise<number | null>((done) => child.on('close', done))
-  return {
-    ...{ child, end, said: () => output },
-    says: async (text) => {
-      const heard = new Promise<'heard'>((go) => waiting.set(text, () => go('heard')))
-      if (!output.includes(text) && (await Promise.race([heard, end])) !== 'heard') {
-        throw new Error(`it has ended without "${text}":\n${output}`)
-      }
-    },
-  }
-}

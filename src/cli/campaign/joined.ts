@@ -1,9 +1,10 @@
 // What all shares that are judged have seen together. The server has it too, in place of what each share brought, so that it
-// stays small there and whoever leads next goes on from it.
+// stays small there and whoever leads next goes on from it. A share that the time has cut short is kept apart: it
+// counts until there was time to judge it whole.
 
 import type { Queue } from 'bullmq'
 import { type Hunted, joinHunts } from '../../reporting/hunted.ts'
-import { KEPT_MS, type Share } from './campaign.ts'
+import { KEPT_MS, type Share, shareId } from './campaign.ts'
 import type { Connection } from './queue.ts'
 import { pack, unpack } from './worker.ts'
 
@@ -17,13 +18,18 @@ export class Joined {
   readonly #redis: Connection['redis']
   readonly #queue: Queue<Share, string | null>
   readonly #key: string
+  readonly #cutKey: string
   readonly #judged = new Set<string>()
+  readonly #cut: Hunted[] = []
+  /** Of the shares that were judged to their end. */
+  #whole: Hunted | undefined
   #hunted: Hunted | undefined
 
   constructor({ redis }: Pick<Connection, 'redis'>, queue: Queue<Share, string | null>) {
     this.#redis = redis
     this.#queue = queue
     this.#key = queue.toKey('joined')
+    this.#cutKey = queue.toKey('cut')
   }
 
   get hunted(): Hunted | undefined {
@@ -38,7 +44,9 @@ export class Joined {
   /** Goes on from what somebody else has joined. */
   async open(): Promise<void> {
     const text = await this.#redis.get(this.#key)
-    if (text !== null) this.#hunted = unpack(text)
+    if (text !== null) this.#whole = unpack(text)
+    this.#cut.push(...(await this.#redis.lrange(this.#cutKey, 0, -1)).map(unpack))
+    this.#sum()
   }
 
   /** Joins what is new. */
@@ -53,16 +61,46 @@ export class Joined {
     }
   }
 
+  /**
+   * Puts the shares that were cut short into the queue again.
+   * @returns whether there were any
+   */
+  async reopen(): Promise<boolean> {
+    const cut = (this.#hunted?.hunt.shares ?? []).flatMap((share) => share.cut ?? [])
+    const failed = new Set((this.#whole?.hunt.shares ?? []).flatMap((share) => share.cut ?? []))
+    const ids = cut.flatMap((share) => (!failed.has(share) && this.#judged.has(shareId(share)) ? [shareId(share)] : []))
+    for (const id of ids) {
+      await (await this.#queue.getJob(id))?.retry('completed')
+      this.#judged.delete(id)
+    }
+    return ids.length > 0
+  }
+
   async forget(): Promise<void> {
-    await this.#redis.del(this.#key)
+    await this.#redis.del(this.#key, this.#cutKey)
   }
 
   /** On the server both happens or neither. */
   async #join(news: readonly Hunted[], ids: readonly string[]): Promise<void> {
-    const hunted = joinHunts([...(this.#hunted ? [this.#hunted] : []), ...news])
-    const both = this.#redis.multi().set(this.#key, pack(hunted), 'PX', KEPT_MS)
+    const [cut, whole] = [news.filter(isCutByTime), news.filter((each) => !isCutByTime(each))]
+    const both = this.#redis.multi()
+    if (whole.length > 0) {
+      this.#whole = joinHunts([...(this.#whole ? [this.#whole] : []), ...whole])
+      both.set(this.#key, pack(this.#whole), 'PX', KEPT_MS)
+    }
+    if (cut.length > 0) both.rpush(this.#cutKey, ...cut.map(pack)).pexpire(this.#cutKey, KEPT_MS)
     for (const id of ids) both.hset(this.#queue.toKey(id), 'returnvalue', TAKEN)
-    this.#hunted = hunted // also where the server refuses, which ends the lead
+    this.#cut.push(...cut)
+    this.#sum() // also where the server refuses, which ends the lead
     await both.exec()
   }
+
+  /** Of a share that is there twice, what looked further counts. */
+  #sum(): void {
+    this.#hunted =
+      this.#cut.length === 0 ? this.#whole : joinHunts([...(this.#whole ? [this.#whole] : []), ...this.#cut])
+  }
 }
+
+const isCutByTime = ({ hunt }: Hunted): boolean =>
+  hunt.ended === 'time' && (hunt.shares ?? []).some(({ cut }) => cut !== undefined)

@@ -9,7 +9,8 @@ import type { HuntEnd } from '../../reporting/result.ts'
 import { UsageError } from '../exit.ts'
 import { type Campaign, Keys, queueOf, type Share, shareId } from './campaign.ts'
 import { Joined } from './joined.ts'
-import { type Connection, QueueUnavailable, reasonOf } from './queue.ts'
+import { type Connection, QueueUnavailable } from './queue.ts'
+import { reasonOf } from './reasons.ts'
 
 /** It looks for news this often. */
 const LOOK_MS = 1_000
@@ -33,6 +34,7 @@ export interface News {
 
 export class Lead {
   readonly #campaign: Campaign
+  readonly #connection: Connection
   readonly #keys: Keys
   readonly #queue
   readonly #joined: Joined
@@ -45,6 +47,7 @@ export class Lead {
 
   constructor(connection: Connection, name: string, campaign: Campaign) {
     this.#campaign = campaign
+    this.#connection = connection
     this.#keys = new Keys(connection, name)
     const { bullmq, redis } = connection
     const [queue, prefix] = queueOf(name, campaign)
@@ -131,6 +134,7 @@ export class Lead {
   /** What was found until then is not lost with it. */
   async #failed(error: unknown): Promise<Ended> {
     this.#failure = reasonOf(error)
+    this.#connection.hear(error)
     await this.#joined.hear().catch(() => {}) // a server that takes nothing may still tell
     return { end: 'interrupted', lost: [`what was left when the campaign could not be led on (${this.#failure})`] }
   }
@@ -141,9 +145,21 @@ export class Lead {
     await this.#keys.forget(this.#queue)
   }
 
+  /**
+   * After a start that the server has refused: takes back as much as it allows.
+   * @param isNew whether the campaign was begun just now, and so would only be in the way of the next one
+   */
+  async withdraw(isNew: boolean): Promise<void> {
+    await this.leave().catch(() => {})
+    if (!isNew) return
+    await this.forget().catch(() => {})
+    await this.#keys.sweep(this.#queue, this.#campaign).catch(() => {})
+  }
+
   /** Why it is over, if it is. */
   async #look(onNews: (news: News) => void): Promise<HuntEnd | undefined> {
     const { endsAt = Infinity, shares } = this.#campaign
+    this.#connection.refused.throwIfAborted()
     this.#isGone = !(await this.#keys.has(this.#campaign))
     if (this.#isGone) return 'interrupted'
     await this.#stay()
@@ -153,7 +169,7 @@ export class Lead {
     const { wait = 0, active = 0, completed = 0, failed = 0 } = counts
     if (completed > this.#joined.size) await this.#joined.hear()
     onNews({ campaign: this.#campaign, judged: this.#joined.size, underWay: active, hunted: this.#joined.hunted })
-    // a share that is taken late is judged by one schedule
+    if (!isLate && (await this.#joined.reopen())) return undefined
     const isCut = isLate && (this.#joined.hunted?.hunt.runs ?? 0) < this.#campaign.hunt.maxRuns
     if (completed + failed === shares) return isCut ? 'time' : 'runs'
     return isLate && wait === 0 && !(await this.#isWorkedOn()) ? 'time' : undefined

@@ -1,11 +1,16 @@
 // The queue of a campaign: BullMQ on a Redis server. Neither package comes with seatrial: whoever wants a queue installs them.
 
+import { once } from 'node:events'
 import type * as BullMq from 'bullmq'
 import type { Redis } from 'ioredis'
 import { UsageError } from '../exit.ts'
 import { warn } from '../terminal.ts'
+import { isRefusal, reasonOf, withSchemeHint } from './reasons.ts'
 
 const DEFAULT_PORT = 6379
+
+/** A server that has not answered after so long is named. It may only be slow, and so it is waited for. */
+const SLOW_MS = 5_000
 
 /** No packages, no server, or no entry. By its name `exit.ts` knows that this is no bug. */
 export class QueueUnavailable extends Error {
@@ -82,46 +87,98 @@ async function packages(): Promise<Packages> {
   }
 }
 
+/**
+ * Once it has answered, it is connected anew whenever the server was away.
+ * @param enableReadyCheck whether to wait for a server that still loads its data
+ * @throws QueueUnavailable, or the signal's reason
+ */
+async function connected(
+  loaded: Packages,
+  { options, shown }: Address,
+  enableReadyCheck: boolean,
+  signal: AbortSignal,
+): Promise<Redis> {
+  let isOpen = false
+  const redis = new loaded.Redis({
+    ...options,
+    enableReadyCheck,
+    lazyConnect: true,
+    disconnectTimeout: 100, // nothing is under way by then, and it would wait even for a socket that is closed
+    maxRetriesPerRequest: null, // BullMQ waits for a server that comes back
+    retryStrategy: (times: number) => (isOpen ? Math.min(times * 100, 5_000) : null),
+  })
+  let why = ''
+  const note = (error: Error): void => void (why ||= reasonOf(error))
+  redis.on('error', note)
+  try {
+    await Promise.race([redis.connect().then(() => redis.info('server')), aborted(signal)])
+    signal.throwIfAborted()
+    if (why !== '') throw new Error(why) // where there is no such database, ioredis goes on in the first
+  } catch (cause) {
+    redis.disconnect()
+    signal.throwIfAborted()
+    const reason = withSchemeHint(why || reasonOf(cause), options.tls !== undefined)
+    throw new QueueUnavailable(`${shown}: ${reason}`, { cause })
+  }
+  isOpen = true
+  redis.off('error', note)
+  return redis
+}
+
+const aborted = async (signal: AbortSignal): Promise<unknown> => signal.aborted || once(signal, 'abort')
+
 /** A connection to the server, with what is opened on it. */
 export class Connection implements AsyncDisposable {
   readonly bullmq: Packages['bullmq']
   readonly redis: Redis
   readonly #shown: string
   readonly #open: (BullMq.Queue | BullMq.Worker)[] = []
+  readonly #refusal = new AbortController()
+  readonly #said = new Set<string>()
   #isLost = false
 
   private constructor({ bullmq }: Packages, redis: Redis, shown: string) {
     this.bullmq = bullmq
     this.redis = redis
     this.#shown = shown
-    redis.on('ready', () => (this.#isLost = false))
+    redis.on('ready', () => {
+      this.#isLost = false
+      this.#said.clear()
+    })
     this.#listen(redis)
   }
 
-  /** @throws QueueUnavailable */
-  static async to({ options, shown }: Address): Promise<Connection> {
+  /** @throws QueueUnavailable, or the signal's reason */
+  static async to(address: Address, signal = new AbortController().signal): Promise<Connection> {
     const loaded = await packages()
-    let isOpen = false
-    const redis = new loaded.Redis({
-      ...options,
-      lazyConnect: true,
-      maxRetriesPerRequest: null, // BullMQ waits for a server that comes back
-      retryStrategy: (times: number) => (isOpen ? Math.min(times * 100, 5_000) : null),
-    })
-    let why = ''
-    const note = (error: Error): void => void (why ||= reasonOf(error))
-    redis.on('error', note)
+    const slow = setTimeout(() => warn(`${address.shown}: no answer yet; still waiting`), SLOW_MS)
     try {
-      await redis.connect()
-      await redis.ping()
-      if (why !== '') throw new Error(why) // where there is no such database, ioredis goes on in the first
-    } catch (cause) {
-      redis.disconnect()
-      throw new QueueUnavailable(`${shown}: ${why || reasonOf(cause)}`, { cause })
+      // BullMQ needs INFO. Where that is not allowed the check for readiness would print advice that does not help
+      const first = await connected(loaded, address, false, signal)
+      first.disconnect()
+      return new Connection(loaded, await connected(loaded, address, true, signal), address.shown)
+    } finally {
+      clearTimeout(slow)
     }
-    isOpen = true
-    redis.off('error', note)
-    return new Connection(loaded, redis, shown)
+  }
+
+  /** Comes with the server's first refusal, which is its reason. All work ends then: BullMQ would ask again without a pause. */
+  get refused(): AbortSignal {
+    return this.#refusal.signal
+  }
+
+  /** Takes note of an error, if it is a refusal. */
+  hear(error: unknown): void {
+    if (isRefusal(error)) this.#refusal.abort(error)
+  }
+
+  /** Waits for it unless the server refuses, after which BullMQ may never come to an end. */
+  async tidy(tidying: Promise<void>): Promise<void> {
+    const tidied = tidying.catch((error: unknown) => {
+      this.hear(error)
+      if (!this.refused.aborted) throw error
+    })
+    await Promise.race([tidied, aborted(this.refused)])
   }
 
   /** Closes it with the connection. */
@@ -132,24 +189,19 @@ export class Connection implements AsyncDisposable {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    for (const each of this.#open.toReversed()) await each.close()
+    for (const each of this.#open.toReversed()) await this.tidy(each.close())
     this.redis.disconnect()
   }
 
-  /** Says once that the server is away: whoever needs it waits. */
+  /** Says each thing once, such as that the server is away: whoever needs it waits. A refusal is said by whoever ends of it. */
   #listen(source: { on(event: 'error', listener: (error: Error) => void): unknown }): void {
     source.on('error', (error) => {
-      const isAway = this.redis.status !== 'ready'
-      if (isAway && this.#isLost) return
+      this.hear(error)
+      const [isAway, reason] = [this.redis.status !== 'ready', reasonOf(error)]
+      if (this.refused.aborted || (isAway ? this.#isLost : this.#said.has(reason))) return
       this.#isLost = isAway
-      warn(`${this.#shown}: ${reasonOf(error)}${isAway ? '; trying again' : ''}`)
+      this.#said.add(reason)
+      warn(`${this.#shown}: ${reason}${isAway ? '; trying again' : ''}`)
     })
   }
-}
-
-/** Node puts several attempts, as to an IPv4 and an IPv6 address, into one error without a text. */
-export function reasonOf(error: unknown): string {
-  if (error instanceof AggregateError && error.message === '') return reasonOf(error.errors[0])
-  const says = error instanceof Error ? error.message : String(error)
-  return says.startsWith('NOAUTH') ? 'it wants a password, in the address or in REDISCLI_AUTH' : says
 }

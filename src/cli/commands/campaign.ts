@@ -11,6 +11,7 @@ import { difference, fingerprintOf, loadedFor } from '../campaign/fingerprint.ts
 import { judgeFor } from '../campaign/judge.ts'
 import { Lead, type News } from '../campaign/lead.ts'
 import { addressOf, Connection, QueueUnavailable } from '../campaign/queue.ts'
+import { isRefusal, reasonOf } from '../campaign/reasons.ts'
 import { work } from '../campaign/worker.ts'
 import { EXIT, exitOf, type ExitCode, UsageError } from '../exit.ts'
 import { writeHunt } from '../hunt-directory.ts'
@@ -52,7 +53,10 @@ const LOOK_MS = 2_000
 const GRACE_MS = 15_000
 
 /** Fills a campaign, hunts in it too, and shows what came of it once all shares are judged or its time is up. */
-export async function leadCommand(job: HuntJob, options: LeadOptions): Promise<ExitCode> {
+export const leadCommand = (job: HuntJob, options: LeadOptions): Promise<ExitCode> =>
+  explaining(options, () => leadCampaign(job, options))
+
+async function leadCampaign(job: HuntJob, options: LeadOptions): Promise<ExitCode> {
   refuse(options, ['first', 'patience', 'shard'], 'a campaign looks at all of its schedules')
   const { campaign: name, out, json = false, workers: threads = availableParallelism() } = options
   using interrupt = new Interrupt()
@@ -61,15 +65,22 @@ export async function leadCommand(job: HuntJob, options: LeadOptions): Promise<E
   const code = fingerprintOf(loaded)
   const about = { world: 'sim', called: `hunt-${code.name}`, startedAt: new Date() } as const
   using directory = openDirectory(out, about)
-  await using connection = await open(options)
+  await using connection = await open(options, signal)
   const keys = new Keys(connection, name)
   const { maxMs: _, ...hunt } = job
+  const isNew = (await keys.read()) === undefined
   const campaign = await begin(keys, { ...options, name, hunt, code })
   if (!json) for (const line of [...options.heading, ...headingOf(campaign, options)]) print(line)
   const lead = new Lead(connection, name, campaign)
-  await lead.take(signal)
-  if ((await keys.read())?.endsAt !== campaign.endsAt) await keys.change(campaign)
-  await lead.fill()
+  try {
+    await lead.take(signal)
+    if ((await keys.read())?.endsAt !== campaign.endsAt) await keys.change(campaign)
+    await lead.fill()
+  } catch (error) {
+    connection.hear(error)
+    if (isRefusal(error)) await lead.withdraw(isNew)
+    throw error
+  }
   const judge = judgeFor(campaign, job.platform, loaded)
   await using worker = threads > 0 ? work(connection, campaign, { name, threads, judge, signal }) : undefined
   const seen = new Seen(json)
@@ -83,7 +94,7 @@ export async function leadCommand(job: HuntJob, options: LeadOptions): Promise<E
   if (!hunted) {
     signal.throwIfAborted()
     const unfit = worker?.unfit()
-    if (failure !== undefined && !unfit) throw new QueueUnavailable(failure)
+    if (failure !== undefined && !unfit) throw new QueueUnavailable(at(options, failure))
     await worker?.giveUp()
     await lead.leave()
     await lead.forget() // there is nothing to go on from, and it would be in the way of the next one
@@ -102,7 +113,7 @@ export async function leadCommand(job: HuntJob, options: LeadOptions): Promise<E
     showFiles(result, written)
   }
   if (failure !== undefined) {
-    warn(`${addressOf(options.queue).shown}: ${failure}`)
+    warn(at(options, failure))
     if (!json) print(goesOn())
     return result.judgement.verdict === 'violated' ? EXIT.violated : EXIT['harness-fault']
   }
@@ -122,12 +133,15 @@ function refuse(options: object, others: readonly string[], why: string): void {
 }
 
 /** Takes shares of somebody's campaign until that is over. Where there is none yet it waits for one. */
-export async function joinCommand(options: CampaignOptions, isTyped: (name: string) => boolean): Promise<ExitCode> {
+export const joinCommand = (options: CampaignOptions, isTyped: (name: string) => boolean): Promise<ExitCode> =>
+  explaining(options, () => joinCampaign(options, isTyped))
+
+async function joinCampaign(options: CampaignOptions, isTyped: (name: string) => boolean): Promise<ExitCode> {
   refuse(options, SAID.filter(isTyped), 'whoever leads the campaign has said so, expected nothing with --join')
   const { campaign: name, platform, workers: threads = availableParallelism() } = options
   using interrupt = new Interrupt()
   const signal = leaving(interrupt)
-  await using connection = await open(options)
+  await using connection = await open(options, signal)
   const keys = new Keys(connection, name)
   const loaded = await loadedFor(platform)
   const campaign = await untilThere(keys, name, signal)
@@ -135,17 +149,39 @@ export async function joinCommand(options: CampaignOptions, isTyped: (name: stri
   if (differs !== undefined) throw new UsageError(`the campaign "${name}" cannot be joined: ${differs}`)
   print(`${paint.dim('joined')}   ${name}: ${count(campaign.shares, 'share')}, seed ${campaign.hunt.seed}`)
   const judge = judgeFor(campaign, platform, loaded)
-  await using worker = work(connection, campaign, { name, threads: Math.max(1, threads), judge, signal })
-  while (!signal.aborted && !worker.unfit() && (await keys.has(campaign))) await rest(signal)
+  let wasLate = false
+  const onLate = (): void => {
+    if (!wasLate) print(`${paint.dim('waiting')}  its time is up: for whoever leads to end it, or to give it more`)
+    wasLate = true
+  }
+  await using worker = work(connection, campaign, { name, threads: Math.max(1, threads), judge, signal, onLate })
+  const ends = AbortSignal.any([signal, connection.refused])
+  const isThere = (): Promise<boolean> =>
+    keys.has(campaign).catch((error: unknown) => {
+      connection.hear(error)
+      if (!isRefusal(error)) throw error
+      return false
+    })
+  while (!ends.aborted && !worker.unfit() && (await isThere())) await rest(ends)
   const { shares, runs } = await worker.giveUp() // nobody waits for what is under way
   print(`${paint.dim('done')}     ${count(shares, 'share')}, ${count(runs, 'schedule')}`)
   const unfit = worker.unfit()
   if (unfit) throw unfit
-  return signal.aborted ? EXIT.interrupted : EXIT.holds
+  if (signal.aborted) return EXIT.interrupted
+  connection.refused.throwIfAborted()
+  return EXIT.holds
 }
 
-const open = ({ queue }: CampaignOptions): Promise<Connection> =>
-  Connection.to(addressOf(queue, process.env['REDISCLI_AUTH']))
+const open = ({ queue }: CampaignOptions, signal: AbortSignal): Promise<Connection> =>
+  Connection.to(addressOf(queue, process.env['REDISCLI_AUTH']), signal)
+
+const at = ({ queue }: CampaignOptions, reason: string): string => `${addressOf(queue).shown}: ${reason}`
+
+/** A server that refuses, whenever it does, is no bug: one line says why. */
+const explaining = (options: CampaignOptions, command: () => Promise<ExitCode>): Promise<ExitCode> =>
+  command().catch((cause: unknown) => {
+    throw isRefusal(cause) ? new QueueUnavailable(at(options, reasonOf(cause)), { cause }) : cause
+  })
 
 function leaving({ signal }: Interrupt): AbortSignal {
   signal.addEventListener('abort', () => setTimeout(() => process.exit(EXIT.interrupted), GRACE_MS).unref())
