@@ -71,6 +71,12 @@ test.each([grpc('Failed to connect (2026-01-01T00:00:00.000Z)'), 'read ECONNRESE
   (why) => expect(said('http://a:1', why, {})).toEqual([expect.stringContaining('write https://')]),
 )
 
+test('an answer that is not gRPC is no hang-up', () => {
+  expect(said('http://a:1', grpc('Protocol error (2026-01-01T00:00:00.000Z)'), {})).toEqual([
+    "http://a:1: a server answers there, but not in the gRPC of etcd's v3 API: is this where etcd listens for clients?",
+  ])
+})
+
 test.each([
   grpc('Error: connect ECONNREFUSED 127.0.0.1:1'),
   'no answer in time',

@@ -95,6 +95,9 @@ const HUNG_UP = /Last error: (Failed to connect|Protocol error|Connection closed
 /** To the wrong scheme etcd hangs up without a word. So does a proxy with nobody behind it, hence the "if". */
 function guessOf(why: string, url: string): string | undefined {
   if (NO_TLS.test(why)) return 'no TLS was answered: if etcd serves plain HTTP there, write http://'
+  if (!isSecure(url) && why.includes('Last error: Protocol error')) {
+    return "a server answers there, but not in the gRPC of etcd's v3 API: is this where etcd listens for clients?"
+  }
   if (!HUNG_UP.test(why)) return undefined
   return isSecure(url)
     ? 'the connection was closed at once: if etcd is there, it may want another client certificate'
