@@ -59,3 +59,40 @@ test('nor by configure, whose text may be a single line', async () => {
   )
   expect(await ordered('configure', 'text=GROUP=beta')).toMatchObject({ text: 'GROUP=beta' })
 })
+
+const refused = (typed: string): Promise<unknown> => {
+  const [step = '', ...fields] = typed.split(' ')
+  return playCommand(step, fields, { at: 'no URL' }).catch((error: Error) => error.message)
+}
+
+test.each([
+  ['withdraw version=1.2.0 version=1.1.0', 'version'],
+  ['set-policy policy.safeMode=true policy.safeMode=false', 'policy.safeMode'],
+  ['set-policy policy={"safeMode":true} policy.safeMode=false', 'policy.safeMode'],
+  ['set-policy policy.safeMode=false policy={"safeMode":true}', 'policy.safeMode'],
+  ['set-policy policy=1 policy.safeMode=false', 'policy'],
+])('%s gives a field twice', async (typed, name) => {
+  expect(await refused(typed)).toBe(`${name} is given twice, with different values`)
+})
+
+test('the same value may be given twice', async () => {
+  expect(await ordered('withdraw', 'version=1.2.0', 'version=1.2.0')).toEqual({ do: 'withdraw', version: '1.2.0' })
+})
+
+test('a field within a field has a name with a dot', async () => {
+  const fields = ['policy.updatesEnabled=false', 'policy={"periodMs":5}', 'policy.timeZone=1']
+  expect(await ordered('set-policy', ...fields)).toEqual({
+    do: 'set-policy',
+    policy: { updatesEnabled: false, periodMs: 5, timeZone: '1' },
+  })
+})
+
+test.each([
+  [
+    'set-policy updatesEnabled=false',
+    'set-policy has no field "updatesEnabled", did you mean "policy.updatesEnabled"?',
+  ],
+  ['set-policy trakc=beta', 'set-policy has no field "trakc", did you mean "track"?'],
+  ['set-policy group=beta', 'set-policy has no field "group", expected track, policy'],
+  ['withdraw do=promote', 'withdraw has no field "do", expected version'],
+])('%s is refused in the words that were typed', async (typed, why) => expect(await refused(typed)).toBe(why))

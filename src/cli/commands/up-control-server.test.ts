@@ -2,56 +2,11 @@ import { once } from 'node:events'
 import { createServer, type IncomingMessage, type OutgoingHttpHeaders, request } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { describe, expect, test } from '@jest/globals'
-import { type Order, Orders } from '../../harness/orders.ts'
-import { TOPOLOGIES } from '../../machine/topologies.ts'
-import type { Topology } from '../../machine/topology.ts'
-import type { Step } from '../../schedule/schedule.ts'
 import { UsageError } from '../exit.ts'
 import { fieldOf } from './play.ts'
+import { conduct, machine, opened, order } from './up-control-fixture.ts'
 import { ControlServer } from './up-control-server.ts'
 import { UpPorts } from './up-ports.ts'
-
-/** A machine's server, which answers with its name and the request, or closes the connection. */
-async function machine(name: string, answers: boolean) {
-  const heard: (string | undefined)[] = []
-  const server = createServer((asked, reply) => {
-    heard.push(asked.url)
-    if (answers) reply.writeHead(203, { 'x-machine': name }).end(`${asked.method} ${asked.url}`)
-    else reply.destroy()
-  })
-  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
-  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
-  return {
-    url,
-    asked: heard,
-    [Symbol.asyncDispose]: () => new Promise<void>((resolve) => void server.close(() => resolve())),
-  }
-}
-
-async function opened(machines: readonly { readonly url: string }[], updates?: { readonly url: string }) {
-  const orders = new Orders()
-  const addresses = {
-    machines: machines.map(({ url }, n) => ({ id: `m${n}`, fleet: url, app: url })),
-    ...(updates && { updates: updates.url }),
-  }
-  const listen = { host: '127.0.0.1', port: 0 }
-  const topology = TOPOLOGIES.tripledouble as Topology
-  const server = await ControlServer.open({ listen, topology, orders, ports: new UpPorts(() => addresses) })
-  return { server, orders, [Symbol.asyncDispose]: () => server[Symbol.asyncDispose]() }
-}
-
-/** Takes orders as the conductor does, and has the forwarded requests among them sent. */
-function conduct(orders: Orders, played: (step: Step, answered: unknown) => void): void {
-  const answer = (raw: unknown): void => {
-    const { step, forwarded } = raw as Order // it is asked for the next one
-    orders.port(forwarded, { open: true, answer: (answered) => played(step, answered) })
-    conduct(orders, played)
-  }
-  orders.port('next', { open: true, answer })
-}
-
-const order = (server: ControlServer, body: string, type = 'application/json') =>
-  fetch(`${server.url}/steps`, { method: 'POST', headers: { 'content-type': type }, body })
 
 /** Sends a path exactly as it is, which fetch would normalise. Returns the status. */
 async function typed(
@@ -100,12 +55,13 @@ describe('the address of a cluster that is up', () => {
     await using bench = await opened([], updates)
     const played: unknown[] = []
     conduct(bench.orders, (step, answered) => played.push([step, answered]))
+    const headers = { 'content-type': 'application/json' }
     for (const [what, body] of [
       ['withdraw', '{'],
       ['catalogue', '{}'],
       ['withdraw', '{"version":"1.1.0"}'],
     ] as const) {
-      expect((await fetch(`${bench.server.url}/admin/${what}`, { method: 'POST', body })).status).toBe(203)
+      expect((await fetch(`${bench.server.url}/admin/${what}`, { method: 'POST', headers, body })).status).toBe(203)
     }
     expect(played).toMatchObject([[{ do: 'withdraw', version: '1.1.0' }, { outcome: 'ok' }]])
   })
@@ -223,6 +179,7 @@ describe('the address of a cluster that is up', () => {
       listen: { host: '127.0.0.1', port: Number(port) },
       topology: { machines: [] },
       orders: bench.orders,
+      mind: () => {},
       ports: new UpPorts(() => ({ machines: [] })),
     })
     await expect(again).rejects.toThrow(UsageError)

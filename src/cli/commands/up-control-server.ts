@@ -7,15 +7,16 @@ import type { Answered } from '../../actions/action.ts'
 import { answeredByAdmin } from '../../actions/operator.ts'
 import { answeredBy } from '../../actions/units.ts'
 import type { Orders } from '../../harness/orders.ts'
-import type { Event } from '../../history/event.ts'
-import type { Topology } from '../../machine/topology.ts'
+import type { Event, MachineId } from '../../history/event.ts'
+import { hasFleet, hasUpdates, type Topology } from '../../machine/topology.ts'
 import { describeEvent } from '../../reporting/event-words.ts'
+import { printableLine } from '../../reporting/printable.ts'
 import { parseOrder, ScheduleInvalid } from '../../schedule/codec.ts'
 import type { Step } from '../../schedule/schedule.ts'
 import { slipsIn } from '../../schedule/slips.ts'
 import { refusalOf } from '../../worlds/docker/http/browser-guard.ts'
 import { UsageError } from '../exit.ts'
-import { adminOrderOf } from './admin-order.ts'
+import { adminOrderOf, mayChangeUpdates } from './admin-order.ts'
 import { orderOf } from './fleet-order.ts'
 import {
   type Answer,
@@ -35,9 +36,11 @@ export interface ControlServerOptions {
   readonly topology: Topology
   readonly orders: Orders
   readonly ports: Pick<UpPorts, 'app' | 'all'>
+  /** Is told in a line what whoever watches the cluster should know. */
+  readonly mind: (line: string) => void
 }
 
-/** What came of an order. `done`: false where it was skipped. */
+/** What came of an order. `done`: false where it was skipped or refused, or had no effect. */
 export interface OrderReply {
   readonly step: number
   readonly done: boolean
@@ -46,14 +49,22 @@ export interface OrderReply {
 
 const NO_ANSWER = { outcome: 'unknown', detail: 'no answer' } as const
 
-const USAGE =
-  'POST /steps orders a step; GET /addresses says where everything is; /app asks the app, /app/80/what/is/asked another port, ' +
-  "/fleet/v1 any machine's fleet, /admin and /v1/update the update server\n"
+const usageOf = (topology: Topology): string =>
+  [
+    'POST /steps orders a step',
+    'GET /addresses says where everything is',
+    ...(hasFleet(topology)
+      ? ["/app asks the app, /app/80/what/is/asked another port, /fleet/v1 any machine's fleet"]
+      : []),
+    ...(hasUpdates(topology) ? ['/admin and /v1/update ask the update server'] : []),
+  ].join('; ')
 
 export class ControlServer implements AsyncDisposable {
   readonly #options: ControlServerOptions
   readonly #server: Server
   readonly #outcomes = new Map<number, PromiseWithResolvers<OrderReply>>()
+  /** The reboot groups of machines whose own configuration differs from the topology. */
+  readonly #groups = new Map<MachineId, string | undefined>()
 
   /** @throws UsageError where nothing can listen there */
   static async open(options: ControlServerOptions): Promise<ControlServer> {
@@ -80,7 +91,8 @@ export class ControlServer implements AsyncDisposable {
 
   /** Must get every event of the run: they tell the outcome of the steps that were ordered. */
   observe(event: Event): void {
-    if (event.kind === 'operator.answered' || event.kind === 'step.skipped') {
+    if (event.kind === 'machine.configured') this.#groups.set(event.machine, event.group)
+    else if (event.kind === 'operator.answered' || event.kind === 'step.skipped') {
       const done = event.kind === 'operator.answered' && event.outcome !== 'fail'
       this.#outcomeOf(event.step).resolve({ step: event.step, done, says: describeEvent(event) })
     } else if (event.kind === 'step.witnessed' && event.what === 'begin') {
@@ -104,18 +116,20 @@ export class ControlServer implements AsyncDisposable {
     if (refused) return refuse(reply, refused.status, refused.why)
     if (!url.startsWith('/')) return refuse(reply, 421, 'this is no proxy: ask for a path of its own')
     const pathname = url.replace(/\?.*$/s, '')
-    const { ports } = this.#options
+    const { ports, topology } = this.#options
     const { machines, updates } = ports.all()
     const app = appRequest(url)
+    const isForFleet = pathname.startsWith('/fleet/')
     if (pathname === '/steps') await this.#order(asked, reply)
     else if (pathname === '/addresses') sendJson(reply, 200, ports.all())
+    else if ((app || isForFleet) && !hasFleet(topology)) refuse(reply, 502, 'no machine of this cluster runs fleet')
     else if (app) await forward(asked, reply, await ports.app(app.port), app.path)
-    else if (pathname.startsWith('/fleet/')) {
+    else if (isForFleet) {
       const fleets = machines.flatMap(({ fleet }) => fleet ?? [])
       await forward(withoutOrigin(asked), reply, fleets, url, this.#askFleet)
     } else if (/^\/(?:admin|v1\/update)(?:\/|$)/.test(pathname) && updates !== undefined) {
       await forward(withoutOrigin(asked), reply, [updates], url, this.#askUpdates)
-    } else reply.writeHead(404, { 'content-type': 'text/plain; charset=utf-8' }).end(USAGE)
+    } else reply.writeHead(404, { 'content-type': 'text/plain; charset=utf-8' }).end(`${usageOf(topology)}\n`)
   }
 
   async #order(asked: IncomingMessage, reply: ServerResponse): Promise<void> {
@@ -131,12 +145,24 @@ export class ControlServer implements AsyncDisposable {
       if (slip !== undefined) return refuse(reply, 400, slip)
       const step = orders.add(ordered)
       if (step === undefined) refuse(reply, 409, 'the cluster is going down: it takes no more orders')
-      else sendJson(reply, 200, await this.#outcomeOf(step).promise)
+      else sendJson(reply, 200, this.#withRemark(ordered, await this.#outcomeOf(step).promise))
     } catch (error) {
       if (!(error instanceof ScheduleInvalid || error instanceof SyntaxError || error instanceof RangeError))
         throw error
       refuse(reply, 400, error.message)
     }
+  }
+
+  /** A limit for a group without machines is set, since one may yet join it; but who means to stop reboots has not. */
+  #withRemark(step: Step, outcome: OrderReply): OrderReply {
+    if (step.do !== 'set-max' || !outcome.done) return outcome
+    const { topology, mind } = this.#options
+    const groups = new Set(topology.machines.map(({ id, group }) => this.#groups.get(id) ?? group))
+    if (groups.has(step.group)) return outcome
+    const names = [...groups].map((group) => (group === '' ? '"" (the default group)' : `"${group}"`)).join(', ')
+    const why = `no machine is in "${step.group}", so this set-max holds for none; the groups are: ${names}`
+    mind(printableLine(why))
+    return { ...outcome, done: false, says: `${outcome.says}; but ${why}` }
   }
 
   /**
@@ -152,25 +178,39 @@ export class ControlServer implements AsyncDisposable {
     const contentTypes = asked.headersDistinct['content-type'] ?? []
     const request = { method: asked.method ?? '', target: asked.url ?? '', contentTypes, body: body.toString() }
     const step = machine && orders.open ? orderOf(request, machine.id, { topology, steps: orders.steps }) : undefined
-    if (!step) return sendRequest(target, asked, body)
+    const send = (): Promise<Answer | undefined> => sendRequest(target, asked, body)
+    if (!step) return ['PUT', 'PATCH', 'DELETE'].includes(request.method) ? this.#unnoted(asked, send) : send()
     if (!(await fleetAnswers(target.server))) return undefined
-    return this.#asStep(step, () => sendRequest(target, asked, body), answeredBy)
+    return this.#asStep(step, asked, send, answeredBy)
   }
 
   /** The same for the update server. */
   readonly #askUpdates: SendRequest = (target, asked, body) => {
     const { orders, topology } = this.#options
-    const isOrder = orders.open && asked.method === 'POST'
-    const step = isOrder ? adminOrderOf(target.path, body.toString(), topology) : undefined
+    const step = orders.open ? adminOrderOf(asked, body, topology) : undefined
     const send = (): Promise<Answer | undefined> => sendRequest(target, asked, body)
-    return step && slipIn(step, this.#options) === undefined
-      ? this.#asStep(step, send, (status, says) => answeredByAdmin(status, says.trim()))
-      : send()
+    if (step && slipIn(step, this.#options) === undefined) {
+      return this.#asStep(step, asked, send, (status, says) => answeredByAdmin(status, says.trim()))
+    }
+    return mayChangeUpdates(asked) ? this.#unnoted(asked, send) : send()
+  }
+
+  /** Sends a change that is no step, and says so unless it was refused: else a replay plays something else, and nobody knows. */
+  async #unnoted(
+    { method, url }: IncomingMessage,
+    send: () => Promise<Answer | undefined>,
+  ): Promise<Answer | undefined> {
+    const answer = await send()
+    if (answer && (answer.status < 300 || answer.status >= 500)) {
+      this.#options.mind(printableLine(`${method} ${url} is not noted as a step: a replay will lack it`))
+    }
+    return answer
   }
 
   /** Has the request sent in place of the step's own. */
   #asStep(
     step: Step,
+    asked: IncomingMessage,
     send: () => Promise<Answer | undefined>,
     meaning: (status: number, body: string) => Answered,
   ): Promise<Answer | undefined> {
@@ -181,7 +221,7 @@ export class ControlServer implements AsyncDisposable {
         answered(answer && answer !== NOBODY_KNOWS ? meaning(answer.status, answer.body.toString()) : NO_ANSWER),
       )
     })
-    return number === undefined ? send() : promise
+    return number === undefined ? this.#unnoted(asked, send) : promise
   }
 
   #outcomeOf(step: number): PromiseWithResolvers<OrderReply> {

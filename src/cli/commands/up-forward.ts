@@ -13,11 +13,7 @@ const SILENT_MS = 1_000
 const DONE_ONCE = new Set(['POST', 'PATCH'])
 const BUSY_MS = 5_000
 const PATIENCE_MS = 30_000
-export const NOBODY_KNOWS: Answer = {
-  status: 504,
-  headers: { 'content-type': 'application/json' },
-  body: Buffer.from(`${JSON.stringify({ error: 'the machine does not answer, and may have done it' })}\n`),
-}
+export const NOBODY_KNOWS: Answer = { status: 504, headers: {}, body: Buffer.alloc(0) }
 
 export interface Answer {
   readonly status: number
@@ -45,6 +41,8 @@ export async function forward(
   const body = await bodyOf(asked)
   for (const url of to) {
     const answer = await via({ server: new URL(url), path }, asked, body)
+    if (answer === NOBODY_KNOWS)
+      return refuse(reply, answer.status, 'the machine does not answer, and may have done it')
     if (answer) return void reply.writeHead(answer.status, answer.headers).end(answer.body)
   }
   refuse(reply, 502, 'none of the machines answers')
@@ -103,7 +101,9 @@ function send(
 export const sendJson = (reply: ServerResponse, status: number, value: object): void =>
   void reply.writeHead(status, { 'content-type': 'application/json' }).end(`${JSON.stringify(value)}\n`)
 
+/** Who asks for fleet's API is told in the form of that API's errors, which is all that its clients read. */
 export function refuse(reply: ServerResponse, status: number, error: string): void {
   if (reply.headersSent) reply.destroy()
-  else sendJson(reply, status, { error })
+  else
+    sendJson(reply, status, { error: reply.req.url?.startsWith('/fleet/') ? { code: status, message: error } : error })
 }

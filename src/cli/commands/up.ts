@@ -20,6 +20,7 @@ import { listenOf } from './serving.ts'
 import { PACES, upCluster } from './up-cluster.ts'
 import { ControlServer } from './up-control-server.ts'
 import { UpPorts } from './up-ports.ts'
+import { settling, UP_PORT, welcome } from './up-words.ts'
 
 const PAST_ORDERS =
   "what locksmithctl or etcdctl has written to the lock cannot be told from a machine's mistake: order it with seatrial play set-max, or unlock"
@@ -31,9 +32,6 @@ interface UpOptions {
   readonly platform?: string
   readonly out?: string
 }
-
-/** Where `seatrial play` looks for it. */
-export const UP_PORT = 4915
 
 export const upOptions = (command: Command): Command =>
   command
@@ -54,14 +52,14 @@ export async function upCommand(options: UpOptions): Promise<ExitCode> {
   const platform = await loadPlatform(platformPath)
   const { schedule, first, leftOut, shut } = await upCluster(options.topology, options.pace)
   for (const what of leftOut) warn(`${paint.yellow('left out')} ${what}`)
-  if (shut !== undefined) warn(`${paint.yellow('mind')}     ${shut}`)
+  if (shut !== undefined) mind(shut)
   const orders = new Orders()
   for (const step of first) orders.add(step)
   using interrupt = new Interrupt()
   const line = progress('bringing the cluster up', false)
   let addresses: Addresses = { machines: [] }
   await using ports = new UpPorts(() => addresses)
-  await using server = await ControlServer.open({ listen, topology: schedule.topology, orders, ports })
+  await using server = await ControlServer.open({ listen, topology: schedule.topology, orders, ports, mind })
 
   let isUp = false
   // an interrupt gives up a cluster that is still starting; one that is up ends in good order, and is judged
@@ -77,6 +75,7 @@ export async function upCommand(options: UpOptions): Promise<ExitCode> {
     } else if (isUp && event.kind === 'unit.answers') {
       void ports.describeAnswer(event).then((text) => print(lineOf(event, text)))
     } else if (isUp && SHOWN.has(event.kind)) print(lineOf(event))
+    if (event.kind === 'phase' && event.phase === 'settle') print(lineOf(event, settling(schedule.tuning.settleMs)))
   }
   try {
     const { result, written } = await recordRun({
@@ -86,13 +85,14 @@ export async function upCommand(options: UpOptions): Promise<ExitCode> {
       onAddresses: (all) => (addresses = all),
     })
     const code = show(result, written, false)
-    if (violatedBy(result.judgement).includes(semaphoreConsistent.id))
-      warn(`${paint.yellow('mind')}     ${PAST_ORDERS}`)
+    if (violatedBy(result.judgement).includes(semaphoreConsistent.id)) mind(PAST_ORDERS)
     return code
   } finally {
     line.stop()
   }
 }
+
+const mind = (text: string): void => warn(`${paint.yellow('mind')}     ${text}`)
 
 const lineOf = (event: Event, text = describeEvent(event)): string => `${paint.dim(clock(event.at))}  ${text}`
 
@@ -105,24 +105,3 @@ const SHOWN: ReadonlySet<Event['kind']> = new Set([
   ...(['unit.down', 'store.leader', 'store.quorum', 'step.applied', 'step.witnessed', 'step.mended'] as const),
   ...(['step.skipped', 'operator.answered', 'harness.fault', 'phase', 'quiet'] as const),
 ])
-
-function* welcome(url: string, { machines, updates }: Addresses): Generator<string> {
-  yield paint.bold('The cluster is up, until Ctrl-C.')
-  const rows = machines.flatMap(({ id, etcd, fleet, app }) => [
-    [id, ...(etcd === undefined ? [] : [`etcd ${etcd}`]), ...(fleet === undefined ? [] : [`fleet ${fleet}`])].concat(
-      app === undefined ? [] : [`app ${app}`],
-    ),
-  ])
-  for (const [id = '', ...where] of rows) yield `  ${id.padEnd(10)}${where.map((each) => each.padEnd(31)).join(' ')}`
-  if (updates !== undefined) yield `  ${'updates'.padEnd(10)}${updates}`
-  yield `  ${'all of it'.padEnd(10)}${url}   (whichever machine answers: /app, /app/PORT, /fleet/v1, /admin)`
-  const step = updates === undefined ? `ask-reboot machine=${machines[0]?.id}` : 'publish version=1.1.0 channel=alpha'
-  const commands = [
-    ...(machines.some(({ fleet }) => fleet !== undefined) ? [`fleetctl --endpoint ${url} list-machines`] : []),
-    `play ${step}${at(url)}`,
-  ]
-  for (const [index, command] of commands.entries())
-    yield `  ${(index === 0 ? 'Try' : '').padEnd(10)}npx seatrial ${command}`
-}
-
-const at = (url: string): string => (url.endsWith(`127.0.0.1:${UP_PORT}`) ? '' : ` --at ${url}`)
