@@ -8,7 +8,7 @@ import { parseOrder, ScheduleInvalid } from '../../schedule/codec.ts'
 import type { Step } from '../../schedule/schedule.ts'
 import { USUAL } from '../../updates/architecture.ts'
 import { Body, BodyInvalid } from '../../updates/server/body.ts'
-import { adminFields } from '../../worlds/docker/http/admin-fields.ts'
+import { adminFields, JSON_TYPES } from '../../worlds/docker/http/admin-fields.ts'
 
 /** The actions that send their fields as they are. One that publishes makes its own payload. */
 const ACTIONS = new Map<string, (body: Body) => object>([
@@ -23,9 +23,6 @@ const ACTIONS = new Map<string, (body: Body) => object>([
 ])
 
 const READS = new Set(['/admin/instances', '/admin/activity', '/admin/catalogue'])
-
-/** The content types that the server takes. */
-const JSON_TYPES = /^(?:application\/(?:json|x-www-form-urlencoded)\b.*)?$/i
 
 type Asked = Pick<IncomingMessage, 'method' | 'url' | 'headers'>
 

@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
-import { afterAll, expect, test } from '@jest/globals'
+import { afterAll, expect, jest, test } from '@jest/globals'
 import { playCommand } from './play.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'seatrial-play-'))
@@ -66,8 +66,6 @@ const refused = (typed: string): Promise<unknown> => {
 }
 
 test.each([
-  ['withdraw version=1.2.0 version=1.1.0', 'version'],
-  ['set-policy policy.safeMode=true policy.safeMode=false', 'policy.safeMode'],
   ['set-policy policy={"safeMode":true} policy.safeMode=false', 'policy.safeMode'],
   ['set-policy policy.safeMode=false policy={"safeMode":true}', 'policy.safeMode'],
   ['set-policy policy=1 policy.safeMode=false', 'policy'],
@@ -75,8 +73,13 @@ test.each([
   expect(await refused(typed)).toBe(`${name} is given twice, with different values`)
 })
 
-test('the same value may be given twice', async () => {
-  expect(await ordered('withdraw', 'version=1.2.0', 'version=1.2.0')).toEqual({ do: 'withdraw', version: '1.2.0' })
+test.each([
+  ['1.1.0', [[expect.stringContaining('version is given more than once: only its last value is played')]]],
+  ['1.2.0', []],
+])('of one name the last value counts, and where %s came before, what is lost is said', async (first, warnings) => {
+  using stderr = jest.spyOn(process.stderr, 'write').mockReturnValue(true)
+  expect(await ordered('withdraw', `version=${first}`, 'version=1.2.0')).toEqual({ do: 'withdraw', version: '1.2.0' })
+  expect(stderr.mock.calls).toEqual(warnings)
 })
 
 test('a field within a field has a name with a dot', async () => {

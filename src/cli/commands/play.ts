@@ -12,7 +12,7 @@ import { reachDirectly } from '../../worlds/docker/engine/direct.ts'
 import { EXIT, type ExitCode, UsageError } from '../exit.ts'
 import { ownPromises } from '../own-promises.ts'
 import { readText } from '../read-text.ts'
-import { print } from '../terminal.ts'
+import { paint, print, warn } from '../terminal.ts'
 import { UP_PORT } from './up-words.ts'
 
 export const playOptions = (command: Command): Command =>
@@ -56,22 +56,26 @@ export async function playCommand(
 
 function orderOf(step: string, fields: readonly string[], schema: JsonSchema): unknown {
   const read = fields.map((field) => fieldOf(field, schema))
-  for (const [name, value] of read) {
+  const last = new Map(read)
+  for (const [name, value] of last) {
     refuseUnknown(step, name.replace(/\..*/, ''), schema)
-    if (read.some(([other, its]) => other === name && !isDeepStrictEqual(its, value))) throw givenTwice(name)
+    // a script may mean to overrule its defaults; a person may mean both
+    if (read.some(([other, its]) => other === name && !isDeepStrictEqual(its, value)))
+      warn(`${paint.yellow('mind')} ${name} is given more than once: only its last value is played`)
   }
-  const nested = read.map(([name, value]) => name.split('.').reduceRight((inner, part) => ({ [part]: inner }), value))
+  const nested = [...last].map(([name, value]) =>
+    name.split('.').reduceRight((inner, part) => ({ [part]: inner }), value),
+  )
   return nested.reduce((order, field) => merged(order, field, []), { do: step })
 }
-
-const givenTwice = (name: string): UsageError => new UsageError(`${name} is given twice, with different values`)
 
 const isObject = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
 function merged(one: unknown, other: unknown, path: readonly string[]): unknown {
   if (one === undefined || isDeepStrictEqual(one, other)) return other
-  if (!isObject(one) || !isObject(other)) throw givenTwice(path.join('.'))
+  if (!isObject(one) || !isObject(other))
+    throw new UsageError(`${path.join('.')} is given twice, with different values`)
   const fields = new Map<string, unknown>(Object.entries(one))
   for (const [name, value] of Object.entries(other)) fields.set(name, merged(fields.get(name), value, [...path, name]))
   return Object.fromEntries(fields)

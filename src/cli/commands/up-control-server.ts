@@ -40,7 +40,7 @@ export interface ControlServerOptions {
   readonly mind: (line: string) => void
 }
 
-/** What came of an order. `done`: false where it was skipped or refused, or had no effect. */
+/** What came of an order. `done`: false where it was skipped or refused, or was not seen to begin. */
 export interface OrderReply {
   readonly step: number
   readonly done: boolean
@@ -162,7 +162,7 @@ export class ControlServer implements AsyncDisposable {
     const names = [...groups].map((group) => (group === '' ? '"" (the default group)' : `"${group}"`)).join(', ')
     const why = `no machine is in "${step.group}", so this set-max holds for none; the groups are: ${names}`
     mind(printableLine(why))
-    return { ...outcome, done: false, says: `${outcome.says}; but ${why}` }
+    return { ...outcome, says: `${outcome.says}; but ${why}` }
   }
 
   /**

@@ -90,7 +90,7 @@ describe('a limit for a group without machines', () => {
     bench.server.observe(answered)
     const reply = await order(bench.server, '{"do":"set-max","group":"default","max":0}')
     const why = 'no machine is in "default", so this set-max holds for none; the groups are: "" (the default group)'
-    expect(await reply.json()).toEqual({ step: 1, done: false, says: expect.stringContaining(why) })
+    expect(await reply.json()).toEqual({ step: 1, done: true, says: expect.stringContaining(why) })
     expect(bench.minded).toEqual([why])
   })
 

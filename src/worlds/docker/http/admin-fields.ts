@@ -3,6 +3,9 @@
 import type { Json } from '../../../runtime/wire.ts'
 import type { HttpRequest } from './program-server.ts'
 
+/** No content type, JSON, or what `curl -d` sends by default. */
+export const JSON_TYPES = /^(?:application\/(?:json|x-www-form-urlencoded)\b.*)?$/i
+
 export function adminFields({
   query,
   body = '',

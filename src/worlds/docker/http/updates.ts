@@ -9,7 +9,7 @@ import { OmahaInvalid } from '../../../updates/omaha/errors.ts'
 import type { Request, Response } from '../../../updates/omaha/messages.ts'
 import type { UpdateService } from '../../../updates/server/service.ts'
 import type { Program } from '../../../runtime/operation.ts'
-import { adminFields } from './admin-fields.ts'
+import { adminFields, JSON_TYPES } from './admin-fields.ts'
 import { hasToken } from './bearer.ts'
 import { type HttpOptions, type HttpReply, type HttpRequest, ProgramServer } from './program-server.ts'
 
@@ -28,9 +28,6 @@ const MOST_BODY_BYTES = 1024 * 1024
 
 const OMAHA_PATH = /^\/v1\/update\/?$/
 const ADMIN_PATH = /^\/admin\/([^/]+)$/
-
-/** No content type, JSON, or what `curl -d` sends by default. */
-const JSON_TYPES = /^(?:application\/(?:json|x-www-form-urlencoded)\b.*)?$/i
 
 /** Resolves when it listens; rejects with Node's error when it cannot. */
 export function openUpdates(options: UpdatesHttpOptions): Promise<ProgramServer> {
