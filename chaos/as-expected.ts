@@ -4,10 +4,13 @@ import { expect } from '@jest/globals'
 import { violatedBy } from '../src/harness/judge.ts'
 import type { Tried } from '../src/harness/trial.ts'
 
-/** Fails unless every promise held, on solid ground; says how one was broken. */
+/** Fails unless every promise held, on solid ground; says in a line how one was broken, or why it is open. */
 export function hasHeld({ judgement }: Tried): void {
   expect(judgement.assumptions.filter(({ broken }) => broken)).toEqual([])
-  expect(judgement.invariants.filter(({ verdict }) => verdict.kind === 'violated')).toEqual([])
+  const notHeld = judgement.invariants.flatMap(({ id, verdict }) =>
+    verdict.kind === 'holds' ? [] : `${id}: ${verdict.kind === 'violated' ? verdict.violation.says : verdict.why}`,
+  )
+  expect(notHeld).toEqual([])
   expect(judgement.verdict).toBe('holds')
 }
 
