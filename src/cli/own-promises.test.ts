@@ -1,8 +1,9 @@
 import { spawnSync } from 'node:child_process'
 import { mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
+import { fileURLToPath, pathToFileURL } from 'node:url'
 import { afterAll, expect, test } from '@jest/globals'
 import { passingSample } from '../reporting/sample-result.ts'
 import { ownPromises } from './own-promises.ts'
@@ -80,4 +81,16 @@ test('every command that judges or counts knows them', () => {
   for (const command of ['judge', 'replay']) {
     expect(seatrial(command, 'broken')).toContain('did not keep the promise "mine", which is not known here')
   }
+})
+
+test('an action that computes for ever is cut off, and its line is named', () => {
+  const cwd = folderWith(`import { z } from '${pathToFileURL(createRequire(main).resolve('zod')).href}'
+const spin = { do: 'spin', schema: z.strictObject({ do: z.literal('spin') }), words: () => 'spin', arbitrary() {},
+  *apply() { for (;;); } }
+export default { actions: [spin] }`)
+  const steps = [{ when: { at: 0 }, do: 'spin' }]
+  writeFileSync(join(cwd, 'spin.json'), JSON.stringify({ ...passingSample().schedule, steps, expect: undefined }))
+  const options = { cwd, env, encoding: 'utf8', timeout: 240_000, killSignal: 'SIGKILL' } as const
+  const { status, stderr } = spawnSync(process.execPath, [main, 'run', 'spin.json'], options)
+  expect([status, stderr]).toEqual([3, expect.stringMatching(/computes for ever.*seatrial\.config\.mjs:3:/s)])
 })

@@ -1,5 +1,6 @@
 // The worlds by name. Docker's is loaded only when it is asked for: its clients take a third of a second to load.
 
+import { hasOwnKinds } from '../schedule/own-kinds.ts'
 import type { DockerWorldOptions } from '../worlds/docker/docker-world.ts'
 import type { World } from '../worlds/world.ts'
 import type { LoadedPlatform } from './platforms.ts'
@@ -17,7 +18,10 @@ export async function openWorld(
   { onProgress, onAddresses }: WorldOptions,
 ): Promise<World & AsyncDisposable> {
   if (name === 'sim')
-    return { ...(module === undefined ? trustedSim : boundedSim), [Symbol.asyncDispose]: async () => {} }
+    return {
+      ...(module === undefined && !hasOwnKinds() ? trustedSim : boundedSim),
+      [Symbol.asyncDispose]: async () => {},
+    }
   const { dockerWorld } = await import('../worlds/docker/docker-world.ts')
   return dockerWorld({
     ...(onProgress && { onProgress }),

@@ -40,6 +40,8 @@ const added = new Map<string, OwnFault | OwnAction>()
 
 export const isOwnKind = (kind: { readonly do: string }): boolean => added.has(kind.do)
 
+export const hasOwnKinds = (): boolean => added.size > 0
+
 /** All that this process knows. */
 export const addedKinds = (): OwnKinds => ({
   faults: [...added.values()].filter((kind): kind is OwnFault => Object.hasOwn(faults, kind.do)),

@@ -23,6 +23,7 @@ import { UsageError } from '../exit.ts'
 import { ownPromises } from '../own-promises.ts'
 import { PlatformUnfit } from '../../worlds/platform-unfit.ts'
 import { loadPlatform } from '../platforms.ts'
+import { hasOwnKinds } from '../../schedule/own-kinds.ts'
 import { boundedSim, guardProcess, straysHappen } from '../subject.ts'
 import { logToStandardError } from '../terminal.ts'
 import { idleTrial, whyIdle } from './calm-trial.ts'
@@ -112,7 +113,7 @@ async function work({ job, cells }: ThreadData): Promise<void> {
     ...promises,
     // the reference does nothing to its thread
     ...(path !== undefined && { onTrial: (schedule: Schedule) => tell({ kind: 'trial', run, schedule }) }),
-    world: path === undefined ? simWorld : boundedSim,
+    world: path === undefined && !hasOwnKinds() ? simWorld : boundedSim,
     platform,
     clock,
     onEventful: (tried) => tell({ kind: 'eventful', run, tried }),
