@@ -1,8 +1,7 @@
 // Files that a schedule names in place of their text: `"file": "@my-app@.service"`, relative to the schedule. From here on
 // the schedule has the text itself, so that whatever is written of its run can be played again anywhere.
 
-import { readdirSync } from 'node:fs'
-import { basename, dirname, isAbsolute, join, resolve } from 'node:path'
+import { isAbsolute, join, resolve } from 'node:path'
 import { kindOfUnit } from '../fleet/unit-file/names.ts'
 import { UnitFileInvalid } from '../fleet/unit-file/parse.ts'
 import { parseTypedUnitFile } from '../fleet/unit-file/typed.ts'
@@ -11,6 +10,7 @@ import { KEYS } from '../machine/conf/update-conf-remarks.ts'
 import { writtenIn } from '../machine/conf/written.ts'
 import { printableLine } from '../reporting/printable.ts'
 import type { Schedule, Step } from '../schedule/schedule.ts'
+import { dropInsOf, warnOfDropIn } from './drop-ins.ts'
 import { UsageError } from './exit.ts'
 import { statOf } from './read-text.ts'
 import { paint, warn } from './terminal.ts'
@@ -41,9 +41,7 @@ export function withFiles(schedule: Schedule, folder: string, read: ReadText): S
     for (const dropIn of dropInsOf(found, step.unit)) dropIns.add(dropIn)
     return { ...step, file }
   })
-  for (const file of [...dropIns].toSorted()) {
-    warn(`${paint.yellow('left out')} ${printableLine(file)}: fleet takes no drop-ins, so its unit runs without it`)
-  }
+  for (const file of [...dropIns].toSorted()) warnOfDropIn(file)
   return { ...schedule, steps }
 }
 
@@ -54,18 +52,6 @@ function noUpdateConf(name: string, text: string): string | undefined {
   const better =
     confKind({ name, text }) === 'fleet.conf' ? ': the step set-metadata changes what fleet knows of a machine' : ''
   return `${name} sets nothing that update_engine or locksmithd reads, and is taken for an update.conf${better}`
-}
-
-/** Those that lie beside the unit's file, and that systemd would read for the unit. */
-const dropInsOf = (file: string, unit: string): readonly string[] =>
-  [basename(file), unit, kindOfUnit(unit)].flatMap((name) => confsIn(join(dirname(file), `${name}.d`)))
-
-function confsIn(folder: string): readonly string[] {
-  try {
-    return readdirSync(folder).flatMap((name) => (/^[^.].*\.conf$/.test(name) ? join(folder, name) : []))
-  } catch {
-    return [] // mostly there is no such folder, and the unit does not need it
-  }
 }
 
 /** In a folder: the unit's own file, or else that of its template. */

@@ -2,7 +2,7 @@
 // unit. What is left out is said, with the reason.
 
 import { readdirSync, statSync } from 'node:fs'
-import { basename, dirname, join, relative } from 'node:path'
+import { basename, join, relative } from 'node:path'
 import type { DrawnUnit } from '../actions/units-arbitrary.ts'
 import { findingsOf } from '../fleet/ctl/check.ts'
 import { acceptsItself } from '../fleet/manager/read/ties.ts'
@@ -11,6 +11,7 @@ import { UnitFileInvalid } from '../fleet/unit-file/parse.ts'
 import { parseTypedUnitFile } from '../fleet/unit-file/typed.ts'
 import { printableLine } from '../reporting/printable.ts'
 import { doubtsOfUnit } from './doubts.ts'
+import { isDropIn, warnOfDropIn } from './drop-ins.ts'
 import { UsageError } from './exit.ts'
 import { readText } from './read-text.ts'
 import { paint, warn } from './terminal.ts'
@@ -48,7 +49,7 @@ export function readUnits(path: string): readonly DrawnUnit[] {
       `${socket.name} is to start it for each connection, and fleet puts no template on a machine`,
     )
   }
-  for (const file of found.filter(isDropIn)) leaveOut(file, 'fleet takes no drop-ins, so its unit runs without it')
+  for (const file of found.filter(isDropIn)) warnOfDropIn(file)
   const others = found.filter((each) => !isRecognised(each) && !isDropIn(each)).map((each) => relative(path, each))
   if (units.size === 0) {
     const has = found.length === 0 ? 'is empty' : `has no valid unit file among its ${found.length}`
@@ -63,9 +64,6 @@ export function readUnits(path: string): readonly DrawnUnit[] {
 
 const isAcceptingSocket = ({ name, text }: DrawnUnit): boolean =>
   name.endsWith('.socket') && acceptsItself({ name, options: parseTypedUnitFile(text) })
-
-const isDropIn = (file: string): boolean =>
-  file.endsWith('.conf') && dirname(file).endsWith('.d') && isRecognised(dirname(file).slice(0, -'.d'.length))
 
 /** In an order that does not hang on the file system. A link to a folder is not followed: it could lead round in circles. */
 function filesIn(path: string): readonly string[] {
