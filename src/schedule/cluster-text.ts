@@ -16,15 +16,18 @@ export interface ClusterText {
   readonly membersAlike?: true
 }
 
+/** `false` is a setting, and an empty text is none. */
+const isSet = (value: string | false | undefined): boolean => value !== undefined && value !== ''
+
 export function clusterText(cluster: ClusterText): string {
   const { members, workers, window, boot, channel, strategy, timeZone, membersAlike } = cluster
   /** A line that is in force, or one that shows how it would be. */
   const field = (name: string, value: string | false | undefined, example: string, says: string): string => {
-    const line = value || value === false ? `${name}: ${JSON.stringify(value)}` : `# ${name}: ${example}`
+    const line = isSet(value) ? `${name}: ${JSON.stringify(value)}` : `# ${name}: ${example}`
     return `    ${line.padEnd(34)} # ${says}`
   }
   const set = Object.entries({ window, timeZone, channel, strategy }).flatMap(([name, value]) =>
-    value || value === false ? `\n    ${name}: ${JSON.stringify(value)}` : [],
+    isSet(value) ? `\n    ${name}: ${JSON.stringify(value)}` : [],
   )
   return `# yaml-language-server: $schema=./node_modules/seatrial/schemas/cluster.json
 # A cluster, as seatrial takes it. An editor that knows the schema above completes and checks it.
