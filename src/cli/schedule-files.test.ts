@@ -1,26 +1,12 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { dirname, join } from 'node:path'
-import { stripVTControlCharacters } from 'node:util'
-import { afterAll, expect, jest, test } from '@jest/globals'
+import { join } from 'node:path'
+import { expect, test } from '@jest/globals'
+import { folderForTests, heardOn } from './files-fixture.ts'
 import { readSchedule } from './files.ts'
 import { readUnits } from './units-folder.ts'
 
-const folder = mkdtempSync(join(tmpdir(), 'seatrial-schedule-files-'))
-afterAll(() => rmSync(folder, { recursive: true }))
+const { folder, saved } = folderForTests('schedule-files')
 
-function saved(name: string, text: string): string {
-  const path = join(folder, name)
-  mkdirSync(dirname(path), { recursive: true })
-  writeFileSync(path, text)
-  return path
-}
-
-async function warningsOf(act: () => unknown): Promise<string> {
-  using write = jest.spyOn(process.stderr, 'write').mockReturnValue(true)
-  await act()
-  return stripVTControlCharacters(write.mock.calls.map(([text]) => String(text)).join(''))
-}
+const warningsOf = async (act: () => unknown): Promise<string> => (await heardOn(process.stderr, act)).says
 
 function toldOf(...some: readonly object[]): Promise<string> {
   const steps = some.map((step) => ({ when: { at: 0 }, machine: 'etcd-1', ...step }))

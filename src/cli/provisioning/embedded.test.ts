@@ -1,21 +1,13 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { dirname, join } from 'node:path'
 import { stripVTControlCharacters } from 'node:util'
-import { afterAll, afterEach, describe, expect, jest, test } from '@jest/globals'
+import { afterEach, describe, expect, jest, test } from '@jest/globals'
 import { checkConfigCommand } from '../commands/check-config.ts'
 import { configuredBy } from '../commands/init-config.ts'
+import { folderForTests } from '../files-fixture.ts'
 
-const folder = mkdtempSync(join(tmpdir(), 'seatrial-provisioning-'))
-afterAll(() => rmSync(folder, { recursive: true }))
+const files = folderForTests('provisioning')
 afterEach(() => void jest.restoreAllMocks())
 
-function saved(text: string, name = 'node.yaml'): string {
-  const path = join(folder, name)
-  mkdirSync(dirname(path), { recursive: true })
-  writeFileSync(path, text)
-  return path
-}
+const saved = (text: string, name = 'node.yaml'): string => files.saved(name, text)
 
 function heardOn(stream: NodeJS.WriteStream): () => string {
   const write = jest.spyOn(stream, 'write').mockClear().mockReturnValue(true)

@@ -1,29 +1,13 @@
 // What a config or a file has for other units than that of locksmithd: fleet's, etcd's, anybody's.
 
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { dirname, join } from 'node:path'
-import { stripVTControlCharacters } from 'node:util'
-import { afterAll, describe, expect, jest, test } from '@jest/globals'
+import { join } from 'node:path'
+import { describe, expect, test } from '@jest/globals'
 import { checkConfigCommand, type CheckConfigOptions } from '../commands/check-config.ts'
 import { initCommand } from '../commands/init.ts'
+import { folderForTests, heardOn } from '../files-fixture.ts'
 import { readSetting } from '../files.ts'
 
-const folder = mkdtempSync(join(tmpdir(), 'seatrial-other-units-'))
-afterAll(() => rmSync(folder, { recursive: true }))
-
-function saved(name: string, text: string): string {
-  const path = join(folder, name)
-  mkdirSync(dirname(path), { recursive: true })
-  writeFileSync(path, text)
-  return path
-}
-
-async function heardOn<T>(stream: NodeJS.WriteStream, act: () => Promise<T>) {
-  using write = jest.spyOn(stream, 'write').mockReturnValue(true)
-  const exit = await act()
-  return { exit, says: stripVTControlCharacters(write.mock.calls.map(([text]) => String(text)).join('')) }
-}
+const { folder, saved } = folderForTests('other-units')
 
 const checked = (name: string, text: string, more: Partial<CheckConfigOptions> = {}) =>
   heardOn(process.stdout, () => checkConfigCommand([saved(name, text)], { format: 'terminal', ...more }))
