@@ -38,7 +38,7 @@ const scheduleOf = (machines: number, steps: readonly Step[]): Schedule => ({
   topology: { machines: cluster({ both: machines }).machines.map((each) => ({ ...each, fleet: { metadata: {} } })) },
   tuning: {
     ...QUICK,
-    stormMs: 40_000,
+    stormMs: 240_000, // it ends with its last step, whose trigger a busy host is late for
     settleMs: 180_000, // a boot waits a third of it for apps, whose image a busy host pulls slowly
     // a host that is busy for some seconds does not cut anybody off
     fleet: { ...QUICK_FLEET, ttlSeconds: 10, stopTimeoutMs: 2_000, drainMs: 4_000 },
@@ -50,17 +50,20 @@ const of = <K extends Event['kind']>(events: readonly Event[], kind: K) =>
 
 test('units that run containers answer again after whatever happens to their machines', async () => {
   const machines = ['m0', 'm1', 'm2']
+  const rebooted = { on: 'boot.good', nth: machines.length } as const
   const schedule = scheduleOf(machines.length, [
     { when: { at: 0 }, do: 'start-unit', machine: 'm0', unit: 'my-app@1.service', file: WEB },
     { when: { at: 0 }, do: 'start-unit', machine: 'm1', unit: 'my-app@2.service', file: WEB },
     ...machines.map((machine) => ({ when: { at: 6_000 }, do: 'ask-reboot' as const, machine })),
-    { when: { at: 22_000 }, do: 'hang', machine: 'm1', forMs: 6_000 },
-    { when: { at: 30_000 }, do: 'power-cut', machine: 'm2', forMs: 1_500 },
+    // after the last reboot, however long they took: a machine that was off has no reboot to ask for any more
+    { when: { ...rebooted, plusMs: 0 }, do: 'hang', machine: 'm1', forMs: 6_000 },
+    { when: { ...rebooted, plusMs: 8_000 }, do: 'power-cut', machine: 'm2', forMs: 1_500 },
   ])
   await using world = dockerWorld()
   const tried = await runTrial(world, schedule, reference)
   const { events } = tried.recording
   hasHeld(tried)
+  expect(of(events, 'step.skipped')).toEqual([])
   expect(new Set(of(events, 'reboot.started').map(({ machine }) => machine))).toEqual(new Set(machines))
   const answers = of(events, 'unit.answers')
   expect(new Set(answers.map(({ by }) => by))).toEqual(new Set([`port ${PORT}`]))
@@ -72,7 +75,7 @@ test('units that run containers answer again after whatever happens to their mac
     const { machine, process } = last ?? {}
     expect(of(events, 'unit.down').filter((down) => down.machine === machine && down.process === process)).toEqual([])
   }
-}, 180_000)
+})
 
 test('a unit that fails says why, in the words of whoever refused', async () => {
   const service = (command: string): string => `[Service]\nExecStart=${command}\n`
