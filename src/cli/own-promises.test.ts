@@ -38,9 +38,9 @@ test.each([
 
 test('a schedule may expect them', async () => {
   const goal = `{ id: 'my-goal', says: 'it is', met: () => undefined }`
-  await ownPromises(folderWith(`export default { invariants: [${mine}], goals: [${goal}] }`))
+  const own = await ownPromises(folderWith(`export default { invariants: [${mine}], goals: [${goal}] }`))
   const expecting = (id: string) => () =>
-    refuseTypos('s.json', { ...passingSample().schedule, steps: [], expect: { violated: ['mine'], goals: [id] } })
+    refuseTypos('s.json', { ...passingSample().schedule, steps: [], expect: { violated: ['mine'], goals: [id] } }, own)
   expect(expecting('my-goal')).not.toThrow()
   expect(expecting('my-gaol')).toThrow('did you mean "my-goal"')
 })

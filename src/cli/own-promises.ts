@@ -15,11 +15,6 @@ export type Config = OwnPromises & OwnKinds
 const KNOWN = ['invariants', 'goals', 'faults', 'actions']
 const FILES = ['ts', 'mts', 'cts', 'js', 'mjs', 'cjs'].map((ending) => `seatrial.config.${ending}`)
 
-let known: OwnPromises = {}
-
-/** Those that were loaded, as they are before any schedule is read. */
-export const knownPromises = (): OwnPromises => known
-
 /**
  * @param folder where the file may be
  * @throws UsageError where it holds something else
@@ -41,7 +36,6 @@ export async function ownPromises(folder = '.'): Promise<OwnPromises> {
   try {
     const promises = checkedPromises(own)
     addOwnKinds(own, (why, options) => new UsageError(`${file}: ${why}`, options))
-    known = promises
     return promises
   } catch (cause) {
     if (!(cause instanceof RangeError)) throw cause

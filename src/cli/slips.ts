@@ -1,18 +1,17 @@
 // What a person wrote and likely did not mean is refused before anything is started, with what was meant. Only where it is
 // written anew: what is stored of a run can be played again as it was.
 
+import type { OwnPromises } from '../harness/judge.ts'
 import { goals } from '../invariants/goals.ts'
 import { invariants } from '../invariants/index.ts'
 import { suggestion } from '../runtime/meant.ts'
 import type { Schedule } from '../schedule/schedule.ts'
 import { slipsIn } from '../schedule/slips.ts'
 import { UsageError } from './exit.ts'
-import { knownPromises } from './own-promises.ts'
 
 /** @throws UsageError */
-export function refuseTypos(file: string, schedule: Schedule): void {
+export function refuseTypos(file: string, schedule: Schedule, own: OwnPromises): void {
   const { violated = [], goals: met = [] } = schedule.expect ?? {}
-  const own = knownPromises()
   const [promises, situations] = [
     [...invariants, ...(own.invariants ?? [])],
     [...goals, ...(own.goals ?? [])],

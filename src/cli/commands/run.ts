@@ -54,13 +54,14 @@ export async function runFile(
   const read = await readSchedule(file)
   const schedule = options.units === undefined ? read : withUnits(read, readUnits(options.units))
   if (schedule === undefined) throw new UsageError(`${file}: no machine runs units, ${WITH_FLEET}`)
+  const own = await ownPromises()
   if (!isStored) {
-    refuseTypos(file, schedule)
+    refuseTypos(file, schedule, own)
     for (const doubt of doubtsAbout(read, schedule))
       warn(`${paint.yellow('mind')}     ${printableLine(`${file}: ${doubt}`)}`)
   }
   const seeded = options.seed === undefined ? schedule : { ...schedule, seed: options.seed }
-  const lacking = promiseLacking(join(runAt(file), 'result.json'), await ownPromises())
+  const lacking = promiseLacking(join(runAt(file), 'result.json'), own)
   const other = options.platform === undefined ? otherPlatform(file) : undefined
   const { result, written } = await runSchedule(seeded, file, options)
   const code = show(result, written, options.json === true)

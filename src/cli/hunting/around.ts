@@ -37,7 +37,7 @@ export async function readAround(paths: readonly string[], typed: string | undef
   const schedules = new Map<string, Schedule>()
   for (const file of files) {
     const schedule = await readSchedule(file)
-    refuseTypos(file, schedule)
+    refuseTypos(file, schedule, await ownPromises())
     schedules.set(JSON.stringify(schedule), { ...schedule, name: schedule.name ?? nameOf(file) })
   }
   return { schedules: [...schedules.values()], platform: await platformOfAll(files, typed) }
