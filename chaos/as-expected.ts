@@ -1,8 +1,11 @@
-// What is looked at of every scenario that was played in containers.
+// What is looked at of every scenario that was played in containers, and how long they may take there.
 
 import { expect } from '@jest/globals'
 import { violatedBy } from '../src/harness/judge.ts'
 import type { Tried } from '../src/harness/trial.ts'
+
+/** A storm ends with its last step, whose trigger a busy host is late for: this is only its limit. */
+export const STORM_MS = 120_000
 
 /** Fails unless every promise held, on solid ground; says in a line how one was broken, or why it is open. */
 export function hasHeld({ judgement }: Tried): void {

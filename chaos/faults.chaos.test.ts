@@ -10,7 +10,7 @@ import { fleetTimes } from '../src/schedule/fleet-arbitrary.ts'
 import type { Schedule, Step } from '../src/schedule/schedule.ts'
 import { describeOperation } from '../src/schedule/words.ts'
 import { dockerWorld } from '../src/worlds/docker/docker-world.ts'
-import { hasHeld } from './as-expected.ts'
+import { hasHeld, STORM_MS } from './as-expected.ts'
 import { isHarnessFailure } from './harness-failure.ts'
 
 const at = { at: 0 }
@@ -21,12 +21,13 @@ const faults: readonly (readonly Step[])[] = [
   [
     { when: onGrant, do: 'power-cut', machine: 'm1', forMs: 1500 },
     { when: at, do: 'set-clock', machine: 'm2', skewMs: 3_600_000, forMs: 1000 },
-    { when: onGrant, do: 'lose-answer', machine: 'm0', calls: 'writes', applied: true, count: 1, forMs: 2000 },
+    // its next write gives the lock back, after a boot that takes seconds on a busy host
+    { when: onGrant, do: 'lose-answer', machine: 'm0', calls: 'writes', applied: true, count: 1, forMs: 9000 },
   ],
   [
     { when: onGrant, do: 'hang', machine: 'm1', forMs: 2000 },
     { when: onGrant, do: 'set-clock', machine: 'm2', skewMs: -3_600_000, forMs: 2000 },
-    { when: onGrant, do: 'lose-answer', machine: 'm0', calls: 'writes', applied: false, count: 1, forMs: 2000 },
+    { when: at, do: 'lose-answer', machine: 'm0', calls: 'writes', applied: false, count: 1, forMs: 3000 },
   ],
   [
     { when: onGrant, do: 'kill-member', machine: 'm1', forMs: 2000 },
@@ -39,7 +40,7 @@ const faults: readonly (readonly Step[])[] = [
       applied: false,
       refused: true,
       count: 1,
-      forMs: 2000,
+      forMs: 4000,
     },
   ],
   [
@@ -157,7 +158,7 @@ describe('in containers each of these is witnessed, at its beginning and at its 
         version: 1,
         seed: 1,
         topology,
-        tuning,
+        tuning: { ...tuning, stormMs: STORM_MS },
         steps: [first, ...steps],
       }
       await using world = dockerWorld()
@@ -179,7 +180,6 @@ describe('in containers each of these is witnessed, at its beginning and at its 
       )
       expect(new Set(updated)).toEqual(new Set(updates.map(({ id }) => id)))
     },
-    120_000,
   )
 })
 

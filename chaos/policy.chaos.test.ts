@@ -7,7 +7,7 @@ import { QUICK } from '../src/machine/tuning.ts'
 import { cluster } from '../src/schedule/arbitrary.ts'
 import type { Schedule } from '../src/schedule/schedule.ts'
 import { dockerWorld } from '../src/worlds/docker/docker-world.ts'
-import { hasHeld } from './as-expected.ts'
+import { hasHeld, STORM_MS } from './as-expected.ts'
 
 const machines = cluster({ both: 3 }).machines
 
@@ -30,7 +30,7 @@ const schedule: Schedule = {
       { ...machines[2]!, strategy: 'off' },
     ],
   },
-  tuning: { ...QUICK, settleMs: 2 * MIDNIGHT },
+  tuning: { ...QUICK, stormMs: STORM_MS, settleMs: 2 * MIDNIGHT },
   steps: [
     { when: { at: 0 }, do: 'ask-reboot', machine: 'm2' },
     // an operator tries once: nobody else may want the lock yet

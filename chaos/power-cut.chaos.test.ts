@@ -9,6 +9,7 @@ import { QUICK_UPDATES } from '../src/machine/tuning.ts'
 import { cluster } from '../src/schedule/arbitrary.ts'
 import type { Schedule, Step, TriggerEvent } from '../src/schedule/schedule.ts'
 import { dockerWorld } from '../src/worlds/docker/docker-world.ts'
+import { STORM_MS } from './as-expected.ts'
 
 const OLD = '1.0.0'
 const NEW = '1.1.0'
@@ -46,7 +47,7 @@ test.each(trials.map((cuts) => ({ cuts, whats: cuts.map(([what]) => what).join('
       topology: {
         machines: machines.map((spec) => (updating.includes(spec.id) ? { ...spec, channel: 'alpha' } : spec)),
       },
-      tuning: { ...QUICK_UPDATES, settleMs: AT_ONCE * QUICK_UPDATES.settleMs },
+      tuning: { ...QUICK_UPDATES, stormMs: STORM_MS, settleMs: AT_ONCE * QUICK_UPDATES.settleMs },
       steps: [
         { when: { at: 0 }, do: 'publish', version: NEW, channel: 'alpha' },
         ...cuts.map(([, on, plusMs], index): Step => {
@@ -69,7 +70,6 @@ test.each(trials.map((cuts) => ({ cuts, whats: cuts.map(([what]) => what).join('
       expect(last).toMatchObject({ machine, version: fellBack ? OLD : NEW })
     }
   },
-  120_000,
 )
 
 const broken = ({ assumptions }: Awaited<ReturnType<typeof runTrial>>['judgement']) =>

@@ -9,7 +9,7 @@ import { QUICK } from '../src/machine/tuning.ts'
 import { cluster } from '../src/schedule/arbitrary.ts'
 import type { Schedule } from '../src/schedule/schedule.ts'
 import { dockerWorld } from '../src/worlds/docker/docker-world.ts'
-import { hasHeld } from './as-expected.ts'
+import { hasHeld, STORM_MS } from './as-expected.ts'
 import { type Engine, findEngine } from '../src/worlds/docker/engine/find-engine.ts'
 import { APP_PORT, FLEET_API_PORT } from '../src/worlds/docker/in-container/config.ts'
 import { PID_LABEL } from '../src/worlds/docker/cleanup/run-labels.ts'
@@ -37,7 +37,7 @@ const schedule: Schedule = {
   },
   tuning: {
     ...QUICK,
-    stormMs: 120_000, // it ends with its last step, whose trigger a busy host is late for
+    stormMs: STORM_MS,
     settleMs: 20_000,
     fleet: {
       ...{ ttlSeconds: 3, engineTtlSeconds: 2, engineIntervalMs: 200, agentIntervalMs: 500 },
