@@ -51,7 +51,7 @@ describe('a machine', () => {
     expect(down?.says).toMatch(/^m[34] waits to come up, after its last good boot at 00:0\d\.\d$/)
     const [holder] = down?.machines ?? []
     expect(waiting?.says).toBe(`${holder === 'm3' ? 'm4' : 'm3'} waits for the lock of ${holder}`)
-    expect(waiting?.remedy).toBe(`locksmithctl unlock ${holder} --group pool`)
+    expect(waiting?.remedy).toBe(`locksmithctl --group pool unlock ${holder}`)
     expect(about(judgement, 'machines-come-up').kind).toBe('undecided')
   })
 
@@ -80,7 +80,7 @@ describe('a machine', () => {
         machines: ['m0', 'm4'],
         says: 'm0, m4 wait for the lock of m3, which is gone',
         forGood: true,
-        remedy: 'locksmithctl unlock m3 --group pool',
+        remedy: 'locksmithctl --group pool unlock m3',
       },
     ])
   })

@@ -155,9 +155,9 @@ function forItsTurn({ tuning, endedAt }: View, freeSince: number): Reason | unde
     : undefined
 }
 
-/** As one types it. */
-const unlockCommand = (group: string, holder: MachineId): string =>
-  `locksmithctl unlock ${holder}${group === '' ? '' : ` --group ${group}`}`
+/** As one types it. Flatcar's own locksmithctl reads the group only before the command. */
+export const unlockCommand = (group: string, holder: MachineId): string =>
+  `locksmithctl ${group === '' ? '' : `--group ${group} `}unlock ${holder}`
 
 /** Why a machine needs a reboot: it was asked, or has an update that it does not run yet. */
 export type RebootNeed = EventOf<'reboot.asked'> | EventOf<'update.installed'>

@@ -97,7 +97,7 @@ test('a machine that boots slowly holds up the others', () => {
 test('a machine that never comes back holds up its group, until its slot is freed or there is another one', () => {
   const [loss] = planned(pool()).losses
   expect(loss).toMatchObject({ group: 'app', others: 2, stuck: 2 })
-  expect(loss?.remedy).toBe(`locksmithctl unlock ${loss?.machine} --group app`)
+  expect(loss?.remedy).toBe(`locksmithctl --group app unlock ${loss?.machine}`)
   expect(planned(pool(), 2).losses).toMatchObject([{ stuck: 0 }])
 })
 

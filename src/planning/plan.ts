@@ -3,6 +3,7 @@
 import type { MachineId } from '../history/event.ts'
 import { violatedBy } from '../harness/judge.ts'
 import { runTrialNow } from '../harness/trial.ts'
+import { unlockCommand } from '../invariants/waits.ts'
 import { reference } from '../machine/reference.ts'
 import { groupsOf, hasUpdates, machineOf, majorityOf, membersOf, type Topology } from '../machine/topology.ts'
 import type { InstantWorld } from '../worlds/world.ts'
@@ -146,7 +147,7 @@ function lossOf(topology: Topology, rollout: Rollout | undefined, group: string,
   const stuck = behind.flatMap((other) => (other.group === group && isStuck(other.machine) ? [other.machine] : []))
   const later = comingAfter(topology, [machine, ...stuck])
   const waiting = behind.filter((arrival) => later.has(arrival.machine)).length
-  const remedy = `locksmithctl unlock ${machine}${group === '' ? '' : ` --group ${group}`}`
+  const remedy = unlockCommand(group, machine)
   const members = membersOf(topology)
   const losesStore = members.filter((id) => id !== machine).length < majorityOf(members.length)
   const stops = rollout?.stopped.find((track) => track === machineOf(topology, machine)?.channel)
