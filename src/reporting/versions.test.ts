@@ -26,6 +26,11 @@ describe('which versions run at the end', () => {
     [20_000, '5 machines run 1.0.0'],
   ])('until %d ms: %s', (at, words) => expect(versionsAtEnd(until(at))).toBe(words))
 
+  test('a release whose boot has not become good is told as that', () => {
+    const events = until(260_000).events.filter((event) => event.kind !== 'boot.good' || event.boot === 1)
+    expect(versionsAtEnd({ ...sample, events })).toMatch(/^1 machine runs 1\.1\.0 \(not marked good\), /)
+  })
+
   test('one machine that fell back', () => {
     const { topology } = sample.schedule
     const alone = {

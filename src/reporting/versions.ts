@@ -26,10 +26,19 @@ export const updatingMachines = ({ schedule, events }: RunResult): ReadonlySet<s
     ...updateLives(events).keys(),
   ])
 
+/** How many machines run a version; of these, how many fell back to it, and how many are in a boot of it that is not good. */
+interface Running {
+  readonly all: number
+  readonly back: number
+  readonly trying: number
+}
+
+const NONE: Running = { all: 0, back: 0, trying: 0 }
+
 /** `3 machines run 1.1.0, 1 runs 1.0.0 (fell back), 1 is off`; undefined where no machine booted from a slot. */
 export function versionsAtEnd(result: RunResult): string | undefined {
   const lives = updateLives(result.events)
-  const counts = new Map<string, { all: number; back: number }>()
+  const counts = new Map<string, Running>()
   let [off, lost] = [0, 0]
   for (const machine of updatingMachines(result)) {
     const life = lives.get(machine)
@@ -38,8 +47,10 @@ export function versionsAtEnd(result: RunResult): string | undefined {
     if (last && last.to === undefined) lost++
     else if (run === undefined || run.to !== undefined) off++
     else {
-      const { all, back } = counts.get(run.version) ?? { all: 0, back: 0 }
-      counts.set(run.version, { all: all + 1, back: back + (run.fellBackFrom === undefined ? 0 : 1) })
+      const { all, back, trying } = counts.get(run.version) ?? NONE
+      const isBack = run.fellBackFrom !== undefined
+      const isTrying = !run.good && !isBack && run.version !== life?.runs[0]?.version
+      counts.set(run.version, { all: all + 1, back: back + Number(isBack), trying: trying + Number(isTrying) })
     }
   }
   if (![...lives.values()].some(({ runs }) => runs.length > 0)) return undefined
@@ -47,8 +58,8 @@ export function versionsAtEnd(result: RunResult): string | undefined {
   const rest = versions.slice(MOST_VERSIONS).reduce((sum, version) => sum + (counts.get(version)?.all ?? 0), 0)
   const groups: readonly (readonly [number, string, string])[] = [
     ...versions.slice(0, MOST_VERSIONS).map((version) => {
-      const { all, back } = counts.get(version) ?? { all: 0, back: 0 }
-      const what = `${shortVersion(version)}${backWords(all, back)}`
+      const { all, back, trying } = counts.get(version) ?? NONE
+      const what = shortVersion(version) + someOf(all, back, 'fell back') + someOf(all, trying, 'not marked good')
       return [all, `runs ${what}`, `run ${what}`] as const
     }),
     [rest, 'runs another version', 'run other versions'],
@@ -64,10 +75,10 @@ export function versionsAtEnd(result: RunResult): string | undefined {
     .join(', ')
 }
 
-function backWords(all: number, back: number): string {
-  if (back === 0) return ''
-  if (back < all) return ` (${thousands(back)} fell back)`
-  return all === 1 ? ' (fell back)' : ' (all fell back)'
+function someOf(all: number, some: number, words: string): string {
+  if (some === 0) return ''
+  if (some < all) return ` (${thousands(some)} ${words})`
+  return all === 1 ? ` (${words})` : ` (all ${words})`
 }
 
 /** How each rollout came out that was stopped or finished, by its track: the last word counts. */

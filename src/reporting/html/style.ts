@@ -54,7 +54,7 @@ table{border-collapse:collapse;width:100%;font-size:14px}
 th{text-align:left;font-weight:600;font-size:12px;color:var(--muted);padding:5px 12px 5px 0;border-bottom:1px solid var(--line);white-space:nowrap}
 td{padding:5px 12px 5px 0;border-bottom:1px solid var(--line);vertical-align:top}
 tr:last-child td{border-bottom:0}
-.units td:first-child{min-width:11ch}.units td:nth-child(3){min-width:13ch}.named{display:flex;gap:6px}.swatch{flex:none;margin-top:5px}ul.why{list-style:none;margin:0;padding:0}ul.why li+li{margin-top:2px;color:var(--muted)}
+.units td:first-child{min-width:11ch}.units td:nth-child(3){min-width:13ch}.units td:nth-child(6){min-width:28ch}.named{display:flex;gap:6px}.swatch{flex:none;margin-top:5px}ul.why{list-style:none;margin:0;padding:0}ul.why li+li{margin-top:2px;color:var(--muted)}
 td.tight{white-space:nowrap;width:1%}
 td.number{text-align:right;font-variant-numeric:tabular-nums}
 ol.steps,ol.events{margin:0;padding-left:34px}
@@ -124,7 +124,7 @@ kbd{font:11px ui-monospace,Menlo,Consolas,monospace;border:1px solid var(--line)
 .scroll{max-height:560px;overflow:auto;border:1px solid var(--line);border-radius:7px;background:var(--panel)}
 .scroll th{position:sticky;top:0;background:var(--panel);z-index:1}
 .scroll th:first-child,.scroll td:first-child{padding-left:14px}
-.history td{font-size:13px;padding-top:3px;padding-bottom:3px}
+.history td:nth-child(5){min-width:40ch}.history td{font-size:13px;padding-top:3px;padding-bottom:3px}
 tr.bad td{background:var(--bad)}tr.bad td:first-child{box-shadow:inset 4px 0 var(--violated)}
 tr.pick td{background:var(--pick)}
 .bar{position:fixed;left:0;right:0;bottom:0;background:var(--panel);border-top:1px solid var(--line);padding:8px 24px;font-size:13px;max-height:45vh;overflow:auto;box-shadow:0 -2px 10px #0002}
