@@ -7,7 +7,7 @@ import type { RunResult } from '../reporting/result.ts'
 import type { Schedule } from '../schedule/schedule.ts'
 import { UsageError } from './exit.ts'
 import { reasonOf } from './replace-file.ts'
-import { replayOf } from './results.ts'
+import { replayIn } from './results.ts'
 import { openDirectory, type Written } from './run-directory.ts'
 
 /** A run's directory, and what is written there, once for each of its runs. */
@@ -21,14 +21,14 @@ export async function writeHunt(
   directory: Directory,
   { hunt, runs }: Hunted,
 ): Promise<{ readonly result: RunResult; readonly written: Written }> {
-  const placed = (run: RunResult, path: string): RunResult => ({ ...run, replay: replayOf(path, run.platformPath) })
-  const [first, ...others] = runs
-  const result = first && resultOfHunt({ hunt, runs: [placed(first, directory.path)] })
-  if (!result) throw new RangeError('a hunt has no run to show')
+  const placed = (run: RunResult, path: string): RunResult => ({ ...run, replay: replayIn(path, run) })
+  const shown = resultOfHunt({ hunt, runs })
+  if (!shown) throw new RangeError('a hunt has no run to show')
+  const result = placed(shown, directory.path)
   const written = await directory.write(result)
   const lost = new Map(written.lost)
   const unsaved = new Map<string, Schedule>()
-  for (const [index, run] of others.entries()) {
+  for (const [index, run] of runs.slice(1).entries()) {
     const folder = hunt.finds?.[index + 1]?.folder
     if (folder === undefined) continue
     const path = join(directory.path, folder)

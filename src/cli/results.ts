@@ -1,7 +1,10 @@
 // Makes the versioned result of a trial: what was run, what came of it, and how to see it again.
 
+import { join } from 'node:path'
 import type { Tried } from '../harness/trial.ts'
+import { restsOnTheShortest } from '../reporting/left-open.ts'
 import type { HuntSummary, Origin, RunResult } from '../reporting/result.ts'
+import { UNDECIDED } from './run-files.ts'
 import { version } from './version.ts'
 
 export interface About {
@@ -56,6 +59,10 @@ export const replayOf = (directory: string, platformPath?: string): string =>
   ['npx', 'seatrial', 'replay', directory, ...(platformPath === undefined ? [] : ['--platform', platformPath])]
     .map(typed)
     .join(' ')
+
+/** The same for the run in a directory; of a hunt, for the run that its verdict is about. */
+export const replayIn = (directory: string, { judgement, platformPath }: RunResult): string =>
+  replayOf(restsOnTheShortest(judgement) ? join(directory, UNDECIDED) : directory, platformPath)
 
 /** `2026-11-24T05-58-51-123` */
 const stamp = (date: Date): string => date.toISOString().replace('Z', '').replaceAll(/[:.]/g, '-')

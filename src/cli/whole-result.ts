@@ -2,6 +2,7 @@
 
 import { dirname, join } from 'node:path'
 import type { RunResult } from '../reporting/result.ts'
+import { isOnlyClaimed } from './claim.ts'
 import { UsageError } from './exit.ts'
 import { readHistory, readResult } from './files.ts'
 import { readText, statOf } from './read-text.ts'
@@ -13,6 +14,11 @@ export async function readWholeResult(path: string): Promise<RunResult> {
   try {
     return await readResult(path)
   } catch (cause) {
+    if (isOnlyClaimed(path)) {
+      throw new UsageError(`${path}: a hunt or run has begun there and written nothing: it goes on, or it was killed`, {
+        cause,
+      })
+    }
     const file = inRun(path, 'result.json')
     const line = cause instanceof UsageError ? cutAtLine(file) : undefined
     if (line === undefined) throw cause

@@ -67,7 +67,28 @@ test('a promise that had cases, and was decided in none, leaves the whole hunt u
   expect([verdict(1, 0), verdict(1, 1), verdict(2, 0)]).toEqual(['undecided', 'holds', 'holds'])
 })
 
-test('that goes for each promise, also one that the shortest undecided schedule is not about, and beside another hunt', () => {
+test('every report of such a hunt names the schedule of which it speaks, which is not the one that it shows', () => {
+  const invariant = held.judgement.invariants[0]!.id
+  const { hunt, runs } = hunted([share({ of: 1, done: [1] })], [held])
+  const shortestUndecided = { schedule: held.schedule, invariant, why: 'it cannot tell' }
+  const result = resultOfHunt({ runs, hunt: { ...hunt, shortestUndecided, judged: { [invariant]: 0 } } })!
+  for (const { render } of formats)
+    expect(render(result, { colour: false })).toContain('undecided.json: it cannot tell')
+})
+
+test('a find is not said to have met what other schedules of its hunt met', () => {
+  const goals = [{ id: 'a', says: 'only another schedule came here', met: false, events: [] }]
+  const { render } = formats.find(({ id }) => id === 'terminal')!
+  const told = (run: RunResult) => {
+    const result = resultOfHunt(
+      hunted([share({ of: 1, done: [1] })], [{ ...run, judgement: { ...run.judgement, goals } }]),
+    )
+    return render(result!, { colour: false }).includes('only another schedule')
+  }
+  expect([told(held), told(violated)]).toEqual([true, false])
+})
+
+test('any promise is left open, also one that the shortest undecided schedule is not about, and beside another hunt', () => {
   const [first, second] = held.judgement.invariants.map(({ id }) => id)
   const shortestUndecided = { schedule: held.schedule, invariant: first!, why: 'it cannot tell' }
   const seen = { shortestUndecided, open: { [first!]: 1, [second!]: 2 }, judged: { [first!]: 5, [second!]: 0 } }

@@ -2,7 +2,7 @@
 // whoever gathers them may be a command, a worker or a test.
 
 import { shortestOf } from '../schedule/shortest.ts'
-import { leftOpen, NEVER_DECIDED, NEVER_JUDGED } from './left-open.ts'
+import { IN_THE_SHORTEST, leftOpen, NEVER_DECIDED, NEVER_JUDGED, restsOnTheShortest } from './left-open.ts'
 import type { Find, HuntShare, HuntSummary, RunResult } from './result.ts'
 import { joinShares, missingOf } from './shares.ts'
 import { foremost } from './violations.ts'
@@ -41,7 +41,10 @@ export function joinHunts(hunts: readonly Hunted[], lost: readonly string[] = []
   const broken = counts(counted.map(({ hunt }) => hunt.broken ?? {}))
   const open = counts(counted.map(({ hunt }) => hunt.open ?? {}))
   const inVain = counts(counted.map(({ hunt }) => hunt.inVain ?? {}))
-  const shortestUndecided = shortestOf(counted.map(({ hunt }) => hunt.shortestUndecided))
+  const undecided = counted.map(({ hunt }) => hunt.shortestUndecided)
+  // that of which the verdict speaks is kept, though a hunt with other options has a shorter one
+  const told = undecided.filter((one) => one && runs.some(({ judgement }) => restsOnTheShortest(judgement, one.why)))
+  const shortestUndecided = shortestOf(told) ?? shortestOf(undecided)
   const missing = [...new Set([...lost, ...lostBefore, ...counted.flatMap(failuresIn), ...missingOf(shares)])]
   return {
     runs,
@@ -145,7 +148,7 @@ function ifNeverJudged(
   const undecided = [...Object.keys(open), ...(one ? [one.invariant] : [])].filter((id) => judged[id] === 0)
   if (!isWhole || undecided.length === 0) return leftOpen(judgement, never, NEVER_JUDGED)
   return leftOpen(judgement, undecided, (id) =>
-    id === one?.invariant ? `${NEVER_DECIDED}: ${one.why}` : `${NEVER_DECIDED}, and ${open[id]} left it open`,
+    id === one?.invariant ? IN_THE_SHORTEST + one.why : `${NEVER_DECIDED}, and ${open[id]} left it open`,
   )
 }
 

@@ -5,6 +5,16 @@ import type { Judgement } from '../invariants/verdict.ts'
 export const NEVER_JUDGED = 'no schedule of the hunt put it to the test'
 export const NEVER_DECIDED = 'no schedule of the hunt decided it'
 
+/** Before what was said of the shortest undecided schedule, which is not the run that is shown. */
+export const IN_THE_SHORTEST = `${NEVER_DECIDED}; in the shortest, undecided.json: `
+
+/**
+ * The verdict of the hunt rests on its shortest undecided schedule.
+ * @param why on one of which this was said
+ */
+export const restsOnTheShortest = ({ invariants }: Judgement, why = ''): boolean =>
+  invariants.some(({ verdict }) => verdict.kind === 'undecided' && verdict.why.startsWith(IN_THE_SHORTEST + why))
+
 /** The same judgement, but undecided by these promises where it held. */
 export function leftOpen(
   judgement: Judgement,

@@ -67,6 +67,24 @@ test('joins a folder of shards: each bug is a run that can be replayed from ther
   expect(existsSync(at('shards', '1', 'finds'))).toBe(false)
 })
 
+test('the schedule on which an undecided verdict rests lies beside the report, and is the one to replay', async () => {
+  const sample = passingSample()
+  const invariant = sample.judgement.invariants[0]!.id
+  for (const [options, steps, cases] of [
+    ['--platform mine', sample.schedule.steps, 0],
+    ['', [], 1],
+  ] as const) {
+    using directory = openDirectory(at('shards', `${cases}`), { startedAt: new Date(0), world: 'sim', called: 'hunt' })
+    const sums = { seed: 7, runs: 64, ms: 1, virtualMs: 1, undecided: 1, goals: {}, steps: {}, violated: [] }
+    const shortestUndecided = { schedule: { ...sample.schedule, steps }, invariant, why: `of ${steps.length} steps` }
+    const seen = { shortestUndecided, judged: { [invariant]: cases }, shares: [{ seed: 7, options, of: 1, done: [1] }] }
+    await writeHunt(directory, { hunt: { ...sums, ...seen }, runs: [sample] })
+  }
+  expect(await merge('shards')).toBe(4)
+  expect(merged().replay).toContain(at('merged', 'undecided.json'))
+  expect(parseSchedule(readFileSync(at('merged', 'undecided.json'), 'utf8')).steps).toEqual(sample.schedule.steps)
+})
+
 test('the shortest undecided schedule of all shards is named, and lies beside the report', async () => {
   const sample = passingSample()
   const undecided = (seed: number) => ({ schedule: { ...sample.schedule, seed }, invariant: 'x', why: `it is ${seed}` })

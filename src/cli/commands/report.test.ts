@@ -14,6 +14,13 @@ test('the help lists every format, with what it is for', () => {
   for (const { id, about } of formats) expect(listed).toContainEqual([id, about])
 })
 
+test('of a hunt that has left nothing it is said that it began', async () => {
+  const run = mkdtempSync(join(tmpdir(), 'seatrial-report-'))
+  writeFileSync(join(run, '.seatrial'), '')
+  const shown = reportCommand(run, { format: 'markdown' })
+  await expect(shown.finally(() => rmSync(run, { recursive: true }))).rejects.toThrow('it goes on, or it was killed')
+})
+
 test('a report is not written over what a run has recorded', async () => {
   const run = mkdtempSync(join(tmpdir(), 'seatrial-report-'))
   writeFileSync(join(run, 'history.jsonl'), '{"seatrial":"history"')

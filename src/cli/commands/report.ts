@@ -8,7 +8,7 @@ import { formats } from '../../reporting/formats/index.ts'
 import { inOrderOfTime } from '../../worlds/docker/observer/write-times.ts'
 import { EXIT, type ExitCode, UsageError } from '../exit.ts'
 import { readKilled, writeText } from '../files.ts'
-import { replayOf } from '../results.ts'
+import { replayIn } from '../results.ts'
 import { filesOfRunIn, inRun, RECORD, runAt, startsAs } from '../run-files.ts'
 import { render } from '../show.ts'
 import { judged } from '../judge-again.ts'
@@ -66,6 +66,6 @@ async function clusterReport(run: string, format: string, wayToRun: string): Pro
     ? judged(run, { ...killed, events: inOrder(killed) }, await ownPromises())
     : await readWholeResult(run)
   // it may have been moved, or downloaded; the JSON is what was stored
-  const shown = format === 'json' ? result : { ...result, replay: replayOf(runAt(run), result.platformPath) }
+  const shown = format === 'json' ? result : { ...result, replay: replayIn(runAt(run), result) }
   return render(shown, format, wayToRun)
 }

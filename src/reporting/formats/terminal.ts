@@ -101,10 +101,12 @@ function judged(result: RunResult, colours: Colours): readonly string[] {
       ? [`  ${colours.yellow(VERDICT_SIGNS.undecided)} undecided ${colours.bold(id)}  ${verdict.why}`]
       : [],
   )
-  const wasMet = (id: string, met: boolean): boolean => met || (hunt?.goals[id] ?? 0) > 0
+  // a find is told by itself: what other schedules of its hunt met has no part in it
+  const ofHunt = judgement.verdict === 'violated' ? undefined : hunt?.goals
+  const wasMet = (id: string, met: boolean): boolean => met || (ofHunt?.[id] ?? 0) > 0
   const met = judgement.goals.filter((goal) => wasMet(goal.id, goal.met)).map((goal) => goal.says)
   // One run cannot meet every goal; a hunt should.
-  const unmet = hunt ? judgement.goals.filter((goal) => !wasMet(goal.id, goal.met)).map((goal) => goal.says) : []
+  const unmet = ofHunt ? judgement.goals.filter((goal) => !wasMet(goal.id, goal.met)).map((goal) => goal.says) : []
   return [
     ...undecided,
     ...commaLines(`  ${colours.green(VERDICT_SIGNS.holds)} holds      `, 15, holding, MOST_HOLDING),

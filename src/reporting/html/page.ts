@@ -5,6 +5,7 @@ import type { VNode } from 'preact'
 import { durationsOf } from '../durations.ts'
 import { headline, VERDICT_WORDS } from '../headline.ts'
 import { stepOutcomes } from '../steps.ts'
+import { restsOnTheShortest } from '../left-open.ts'
 import type { RunResult } from '../result.ts'
 import { count, spell } from '../time-words.ts'
 import { unitLives } from '../unit-lives.ts'
@@ -161,8 +162,10 @@ function facts(result: RunResult): VNode {
   )
 }
 
-/** A hunt that held shows one of its runs, and says which. */
-const aboutSchedule = ({ schedule, hunt, judgement }: RunResult): string | undefined =>
-  hunt && judgement.verdict === 'holds'
-    ? `One of the schedules of the hunt: the run that met the most goals.${hunt.broken || hunt.undecided > 0 ? '' : ' All others held too.'}`
-    : schedule.about
+/** A hunt without a find shows one of its runs, and says which. */
+function aboutSchedule({ schedule, hunt, judgement }: RunResult): string | undefined {
+  const which = 'One of the schedules of the hunt: the run that met the most goals.'
+  if (restsOnTheShortest(judgement)) return `${which} It held; the one that did not is undecided.json.`
+  if (!hunt || judgement.verdict !== 'holds') return schedule.about
+  return hunt.broken || hunt.undecided > 0 ? which : `${which} All others held too.`
+}
