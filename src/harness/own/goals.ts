@@ -6,6 +6,7 @@ import type { View } from '../../invariants/history/view.ts'
 import type { GoalVerdict } from '../../invariants/verdict.ts'
 import { fieldOf, wrong } from '../../runtime/shapes.ts'
 import { threw } from './failures.ts'
+import { ownView } from './views.ts'
 
 interface Asked {
   readonly verdict: GoalVerdict
@@ -17,7 +18,7 @@ export function askOwnGoal(goal: Goal, view: View): Asked {
   const verdict = { id: goal.id, says: goal.says, met: false }
   const failed = (how: string): Asked => ({ verdict, failure: `the goal ${goal.id} ${how}` })
   try {
-    const answer: unknown = goal.met(view)
+    const answer: unknown = goal.met(ownView(view))
     if (!answer) return { verdict } // also what `list.length > 0 && list[0]` leaves
     const event = fieldOf(answer, 'id')
     if (typeof event === 'string') return { verdict: { ...verdict, met: true, event } }

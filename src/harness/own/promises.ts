@@ -23,6 +23,7 @@ import {
   wrong,
 } from '../../runtime/shapes.ts'
 import { isAsync, threw } from './failures.ts'
+import { ownView } from './views.ts'
 
 const VIOLATION = fields(
   { says: TEXT, at: optional(is('milliseconds', Number.isFinite)), events: optional(listOf(TEXT)) },
@@ -99,7 +100,7 @@ function checkedPromise(one: Invariant): Invariant {
   const failed = (how: string): Counted => violated({ says: `The judge of ${id} ${how}.`, at: 0, events: [] })
   const judge = (view: View): Counted => {
     try {
-      const verdict = one.judge(view)
+      const verdict = one.judge(ownView(view))
       const found = VERDICT(verdict)
       return found ? failed(`gave no verdict: ${returnedWrong('what it returns', found)}`) : plain(verdict)
     } catch (error) {
