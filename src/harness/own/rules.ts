@@ -8,20 +8,28 @@ import { openUpdateService as plainService } from '../../updates/server/service.
 import { isAsync } from './failures.ts'
 
 export const updateEngine: typeof plainEngine = (config, handle, rules) => {
-  refuseWrongRules(updateEngine, rules, ENGINE_RULES)
+  refuseWrongRules('updateEngine', updateEngine, rules, ENGINE_RULES)
   return plainEngine(config, handle, rules)
 }
 
 export const openUpdateService: typeof plainService = (config, rules) => {
-  refuseWrongRules(openUpdateService, rules, SERVER_RULES)
+  refuseWrongRules('openUpdateService', openUpdateService, rules, SERVER_RULES)
   return plainService(config, rules)
 }
 
-/** @param caller left out of the stack, which so begins with the line that called it */
-function refuseWrongRules(caller: (...given: never[]) => unknown, rules: object | undefined, known: object): void {
+/**
+ * @param name the caller's, which has another one in the bundle
+ * @param caller left out of the stack, which so begins with the line that called it
+ */
+function refuseWrongRules(
+  name: string,
+  caller: (...given: never[]) => unknown,
+  rules: object | undefined,
+  known: object,
+): void {
   const mistake = rules === undefined || rules === known ? undefined : mistakeAmong(rules, known)
   if (mistake === undefined) return
-  const error = new TypeError(`${caller.name}: ${mistake}`)
+  const error = new TypeError(`${name}: ${mistake}`)
   Error.captureStackTrace(error, caller)
   throw error
 }
