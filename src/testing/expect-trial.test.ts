@@ -18,7 +18,7 @@ import { freeze, probeMachine, thaw } from '../worlds/world.ts'
 import { simWorld } from '../worlds/sim/sim-world.ts'
 import { expectTrial, TrialFailed } from './expect-trial.ts'
 import { scheduleArbitrary } from './schedules.ts'
-import { testTimeMs } from './time-limit.ts'
+import { currentTest } from './time-limit.ts'
 
 const out = join(mkdtempSync(join(tmpdir(), 'seatrial-test-')), 'run')
 afterAll(() => rmSync(join(out, '..'), { recursive: true }))
@@ -161,7 +161,7 @@ test('a platform that never waits fails the test, and does not hang it', async (
 })
 
 describe('the time of the test', () => {
-  test('is read', async () => expect(await testTimeMs()).toBe(7_000), 7_000)
+  test('is read', async () => expect((await currentTest())?.limitMs).toBe(7_000), 7_000)
 
   test('bounds a hunt', async () => {
     const { runs, judged } = await expectTrial(reference).toHold({ runs: 1_000_000 })

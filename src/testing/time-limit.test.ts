@@ -2,13 +2,17 @@ import { setImmediate as nextTurn } from 'node:timers/promises'
 import { afterAll, afterEach, beforeAll, describe, expect, jest, test } from '@jest/globals'
 import { reference } from '../machine/reference.ts'
 import { expectTrial } from './expect-trial.ts'
-import { callTimeMs, runningTest, testTimeMs } from './time-limit.ts'
+import { callTimeMs, currentTest, runningTest, testTimeMs } from './time-limit.ts'
 
 afterEach(() => void jest.useRealTimers())
 
 test('0 is no limit in vitest', () => expect(runningTest({ timeout: 0 }).limitMs).toBe(Infinity))
 
-test('0 is the usual limit in jest', async () => expect(await testTimeMs()).toBeGreaterThanOrEqual(5_000), 0)
+test(
+  '0 is the usual limit in jest',
+  async () => expect((await currentTest())?.limitMs).toBeGreaterThanOrEqual(5_000),
+  0,
+)
 
 test('the calls of a test share its time, which begins anew when it is tried again', () => {
   const task = { timeout: 1_000, result: { retryCount: 0 } }
@@ -18,17 +22,38 @@ test('the calls of a test share its time, which begins anew when it is tried aga
   expect(at(6_000)).toBe(1_000)
 })
 
-test('a later call of this test has less time', async () => {
-  expect(await testTimeMs()).toBe(7_000)
-  expect(await testTimeMs()).toBeLessThan(7_000)
-}, 7_000)
+test.each([
+  ['in jest', { startedAt: 5_000 }, [600, 400]],
+  ['in vitest', { result: { startTime: 5_000 } }, [600, 400]],
+  [
+    'tried again',
+    { result: { startTime: 0, retryCount: 1, attempts: [{ startTime: 0, duration: 5_000 }] } },
+    [600, 400],
+  ],
+  ['tried again, nobody knows since when', { result: { startTime: 5_000, retryCount: 1 } }, [1_000, 800]],
+  ['behind hooks that took longer than it may', { startedAt: 0 }, [1_000, 800]],
+  ['by a clock that was set back', { startedAt: 9_000 }, [1_000, 800]],
+])('the calls have what the set-up of a test has left: %s', (_, began, left) => {
+  const running = runningTest({ timeout: 1_000, ...began })
+  expect([callTimeMs(running, 5_400), callTimeMs(running, 5_500)]).toEqual(left)
+})
+
+test('a call of this test has less time than the test, and a later one less again', async () => {
+  const task = (await currentTest())?.task ?? {}
+  const { startedAt } = task
+  Object.assign(task, { startedAt: Number(startedAt) - 200_000 })
+  const first = await testTimeMs()
+  Object.assign(task, { startedAt })
+  expect(first).toBeLessThan(500_000)
+  expect(await testTimeMs()).toBeLessThan(first)
+}, 600_000)
 
 for (const limitMs of [10_000, 11_000]) {
   test.concurrent(
     'a concurrent test has its own time, also beside one of its name',
     async () => {
       await nextTurn()
-      expect(await testTimeMs()).toBe(limitMs)
+      expect((await currentTest())?.limitMs).toBe(limitMs)
     },
     limitMs,
   )
@@ -47,7 +72,7 @@ describe('in a jest that tells only the name of a concurrent test', () => {
       `it has its ${limitMs} ms`,
       async () => {
         await nextTurn()
-        expect(await testTimeMs()).toBe(limitMs)
+        expect((await currentTest())?.limitMs).toBe(limitMs)
       },
       limitMs,
     )

@@ -9,7 +9,15 @@ export const USUAL_MS = 5_000
 interface Task {
   readonly timeout?: number | undefined
   readonly invocations?: number
-  readonly result?: { readonly retryCount?: number; readonly repeatCount?: number }
+  readonly startedAt?: number | null
+  readonly result?: {
+    readonly retryCount?: number
+    readonly repeatCount?: number
+    /** Of the first attempt. */
+    readonly startTime?: number
+    /** Those that have ended; older releases do not keep them. */
+    readonly attempts?: readonly { readonly startTime: number; readonly duration: number }[]
+  }
 }
 
 interface Running {
@@ -25,23 +33,37 @@ export const runningTest = (task: Task, timeout = task.timeout ?? USUAL_MS): Run
   attempt: [task.invocations, task.result?.retryCount, task.result?.repeatCount].join(),
 })
 
+export const currentTest = async (): Promise<Running | undefined> => inJest() ?? (await inVitest())
+
 /** How many milliseconds of the test's time a call has that begins now. */
 export async function testTimeMs(): Promise<number> {
-  const now = performance.now()
-  const running = inJest() ?? (await inVitest())
+  const now = performance.timeOrigin + performance.now()
+  const running = await currentTest()
   return running ? callTimeMs(running, now) : USUAL_MS
 }
 
-const firstCalls = new WeakMap<Task, { readonly attempt: string; readonly at: number }>()
+const beginnings = new WeakMap<Task, { readonly attempt: string; readonly at: number }>()
 
 /** Later calls leave the rest of the test's time alone: each runs a schedule, however little is left. */
 const SHARED = 0.9
 
+/** @param now in milliseconds since 1970, as the runners have it */
 export function callTimeMs({ task, limitMs, attempt }: Running, now: number): number {
-  const first = firstCalls.get(task)
-  if (first?.attempt === attempt) return Math.max(0, SHARED * limitMs - (now - first.at))
-  firstCalls.set(task, { attempt, at: now })
-  return limitMs
+  const known = beginnings.get(task)
+  if (known?.attempt === attempt) return Math.max(0, SHARED * limitMs - (now - known.at))
+  const passedMs = now - (beganAt(task) ?? now)
+  // that includes the hooks before it, which have time-outs of their own: a test that is still running has not had all of its time
+  const setUpMs = passedMs > 0 && passedMs < limitMs ? passedMs : 0
+  beginnings.set(task, { attempt, at: now - setUpMs })
+  return limitMs - setUpMs
+}
+
+/** Of the attempt that is under way. */
+function beganAt({ startedAt, result }: Task): number | undefined {
+  if (!result) return startedAt ?? undefined
+  if (!result.retryCount && !result.repeatCount) return result.startTime
+  const before = result.attempts?.at(-1)
+  return before && before.startTime + before.duration
 }
 
 /** A test of jest, or a `describe` with what is in it. */
