@@ -5,12 +5,31 @@
 export type { Action, Answered } from './actions/action.ts'
 export type { Applied, Fault, Observation } from './faults/fault.ts'
 export { type OwnPromises, violatedBy } from './harness/judge.ts'
-export type { HuntOptions, HuntOutcome } from './harness/hunt.ts'
+export type { HuntOutcome } from './harness/hunt.ts'
 export type { HuntTally } from './harness/hunt-tally.ts'
 export { minimise, type Minimised, type MinimiseOptions } from './harness/minimise/minimise.ts'
+export {
+  awaitEvent,
+  cut,
+  cutPeers,
+  fillDisk,
+  freeDisk,
+  freeze,
+  killMember,
+  mend,
+  powerCut,
+  powerOn,
+  probeDisk,
+  probeLink,
+  probeMachine,
+  probeMember,
+  probePeers,
+  setClock,
+  startMember,
+  thaw,
+} from './harness/own/operations.ts'
 export { openUpdateService, updateEngine } from './harness/own/rules.ts'
 export { parseSchedule } from './harness/own/schedules.ts'
-export { hunt, judge, runTrial, runTrialNow } from './harness/own/trials.ts'
 export type { Tried } from './harness/trial.ts'
 export type { Event, EventOf, Fact, LockFact, MachineFact, RolloutFact, UpdateFact } from './history/event.ts'
 export { formatHistory, type History, HistoryInvalid, parseHistory } from './history/codec.ts'
@@ -53,7 +72,7 @@ export {
   unknown,
   wallClock,
 } from './runtime/operation.ts'
-export { cluster, type DrawnFleet, type DrawnUpdates, type Pace, type ScheduleOptions } from './schedule/arbitrary.ts'
+export type { DrawnFleet, DrawnUpdates, Pace } from './schedule/arbitrary.ts'
 export { formatSchedule, ScheduleInvalid } from './schedule/codec.ts'
 export { defineAction, defineFault, type OwnAction, type OwnFault, type OwnKinds } from './schedule/own-kinds.ts'
 export type { Schedule, Step, When } from './schedule/schedule.ts'
@@ -77,30 +96,9 @@ export type { UpdateService } from './updates/server/service.ts'
 export type { DockerWorldOptions } from './worlds/docker/docker-world.ts'
 export { dockerWorld } from './worlds/docker/on-demand.ts'
 export { acquire, reboot, release, setMax, status, unlock } from './testing/checked-lock.ts'
+export { cluster, type ScheduleOptions } from './testing/drawing.ts'
 export { expectTrial, type ToHoldOptions, type TrialExpectation, TrialFailed } from './testing/expect-trial.ts'
 export { scheduleArbitrary } from './testing/schedules.ts'
+export { hunt, type HuntOptions, judge, runTrial, runTrialNow } from './testing/trials.ts'
 export { simWorld } from './worlds/sim/sim-world.ts'
-export {
-  awaitEvent,
-  cut,
-  cutPeers,
-  fillDisk,
-  freeDisk,
-  freeze,
-  type InstantWorld,
-  killMember,
-  mend,
-  powerCut,
-  powerOn,
-  type Probe,
-  probeDisk,
-  probeLink,
-  probeMachine,
-  probeMember,
-  probePeers,
-  type Recording,
-  setClock,
-  startMember,
-  thaw,
-  type World,
-} from './worlds/world.ts'
+export type { InstantWorld, Probe, Recording, World } from './worlds/world.ts'

@@ -11,17 +11,20 @@ import { UsageError } from './exit.ts'
 
 /** @throws UsageError */
 export function refuseTypos(file: string, schedule: Schedule, own: OwnPromises): void {
+  refuse(file, [...slipsIn(schedule), ...strangersExpected(schedule, own)])
+}
+
+/** Promises and goals that it expects something of, and that nobody would judge. */
+export function strangersExpected(schedule: Schedule, own: OwnPromises): readonly string[] {
   const { violated = [], goals: met = [] } = schedule.expect ?? {}
   const [promises, situations] = [
     [...invariants, ...(own.invariants ?? [])],
     [...goals, ...(own.goals ?? [])],
   ]
-  const found = [
-    ...slipsIn(schedule),
+  return [
     ...violated.flatMap((id, index) => strange(`expect.violated[${index}]`, 'invariant', id, promises)),
     ...met.flatMap((id, index) => strange(`expect.goals[${index}]`, 'goal', id, situations)),
   ]
-  refuse(file, found)
 }
 
 /** @throws UsageError that names the first of them */

@@ -12,18 +12,23 @@ import { goalsMissed, onlyWaits } from '../harness/judge.ts'
 import { runTrialNow, type Tried } from '../harness/trial.ts'
 import type { Platform } from '../machine/platform.ts'
 import type { Schedule } from '../schedule/schedule.ts'
+import { asPlain } from './drawing.ts'
 import type { Broken, neverJudged, reportOf } from './failure.ts'
+import { asFind, refuseSlipsIn } from './kept-schedule.ts'
 import {
   checked,
   ON_ONE_SCHEDULE,
   OPTIONS,
   refuseIdle,
   refuseWrongSchedule,
+  type SomeOwnKinds,
   type ToHoldOnOptions,
   type ToHoldOptions,
+  type WithOwnSteps,
 } from './options.ts'
 import { testTimeMs, USUAL_MS } from './time-limit.ts'
-import { OpenPromises, tooFewRuns, untried, warn, whyOpen } from './untried.ts'
+import { OpenPromises, tooFewRuns, untried, whyOpen } from './untried.ts'
+import { stackBelow, warn } from './warnings.ts'
 
 export type { ToHoldOptions }
 
@@ -38,7 +43,10 @@ export interface TrialExpectation {
    * Runs one schedule, such as one that once broke a promise.
    * @throws TrialFailed also where it misses a goal that it expects: it no longer tries what it is kept for
    */
-  readonly toHoldOn: (schedule: Schedule, options?: ToHoldOnOptions) => Promise<void>
+  readonly toHoldOn: {
+    (schedule: WithOwnSteps, options: ToHoldOnOptions & SomeOwnKinds): Promise<void>
+    (schedule: Schedule, options?: ToHoldOnOptions): Promise<void>
+  }
 }
 
 /** The test failed: a promise broke, or nothing that was tried says whether one does. */
@@ -63,11 +71,12 @@ export function expectTrial(given: Platform): TrialExpectation {
     const at = stackBelow(toHold)
     return huntInTime(platform, options, at)
   }
-  const toHoldOn: TrialExpectation['toHoldOn'] = async (schedule, options = {}) => {
+  const toHoldOn = async (schedule: Schedule | WithOwnSteps, options: ToHoldOnOptions = {}): Promise<void> => {
     const at = stackBelow(toHoldOn)
     const { out, timeoutMs, faults, actions, mayWait, ...own } = checked(options, ON_ONE_SCHEDULE)
     addOwnKinds({ faults, actions })
     refuseWrongSchedule(schedule)
+    warn(refuseSlipsIn(schedule, own), at)
     const time = await timeOfTest(timeoutMs)
     const tried = runTrialNow(guardedSim, schedule, platform, own)
     const isKept = tried.judgement.verdict === 'holds' || (mayWait && onlyWaits(tried.judgement))
@@ -80,13 +89,6 @@ export function expectTrial(given: Platform): TrialExpectation {
     warn(untried(tally.at(0), options, isNamed), at)
   }
   return { toHold, toHoldOn }
-}
-
-/** The lines of the stack below a function: an error that is thrown later would not know who asked. */
-function stackBelow(called: (...given: never[]) => unknown): string {
-  const here = { stack: '' }
-  Error.captureStackTrace(here, called)
-  return here.stack.split('\n').slice(1).join('\n')
 }
 
 /** What part of the test's time has passed when each ends: the hunt, making a find small, and writing its report. */
@@ -111,7 +113,8 @@ async function timeOfTest(timeoutMs: number | undefined): Promise<TimeOfTest> {
 }
 
 async function huntInTime(platform: Platform, options: ToHoldOptions, at: string): Promise<HuntTally> {
-  const { runs = Infinity, seed = 1, out, timeoutMs, faults, actions, ...drawn } = checked(options, OPTIONS)
+  const { runs: asked, seed = 1, out, timeoutMs, faults, actions, ...drawn } = checked(options, OPTIONS)
+  const runs = asked ?? Infinity
   refuseIdle(drawn, platform)
   addOwnKinds({ faults, actions })
   const time = await timeOfTest(timeoutMs)
@@ -123,7 +126,7 @@ async function huntInTime(platform: Platform, options: ToHoldOptions, at: string
   const outcome = await inTurns(
     hunt({
       ...(!tuning && { pace: 'quick' }), // a pace would replace the cluster's own times
-      ...{ ...drawn, world: guardedSim, platform, clock: passedMs, seed, maxRuns: runs },
+      ...{ ...asPlain(drawn), world: guardedSim, platform, clock: passedMs, seed, maxRuns: runs },
       plainFirst: true,
       onTried: (tried) => open.add(tried),
       maxMs: HUNTING * (isEndless ? USUAL_MS : limitMs),
@@ -155,6 +158,7 @@ async function huntInTime(platform: Platform, options: ToHoldOptions, at: string
 }
 
 async function failed(platform: Platform, broken: Broken, at: string, time: TimeOfTest): Promise<TrialFailed> {
-  const says = await time.reportOf(platform, broken, REPORTING * time.limitMs - time.passedMs())
-  return new TrialFailed(says, broken.tried, at)
+  const tried = asFind(broken.tried)
+  const says = await time.reportOf(platform, { ...broken, tried }, REPORTING * time.limitMs - time.passedMs())
+  return new TrialFailed(says, tried, at)
 }

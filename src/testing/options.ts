@@ -6,14 +6,15 @@ import type { Platform } from '../machine/platform.ts'
 import { groupsOf, hasFleet, hasUpdates, type Topology } from '../machine/topology.ts'
 import { QUICK_UPDATES } from '../machine/tuning.ts'
 import { suggestion } from '../runtime/meant.ts'
-import { fields, is, listOf, NUMBER, oneOf, optional, refuse, TEXT } from '../runtime/shapes.ts'
-import { SCHEDULE_OPTIONS, type ScheduleOptions } from '../schedule/arbitrary.ts'
+import { fields, is, listOf, NUMBER, oneOf, optional, refuse, type Shape, TEXT, wrong } from '../runtime/shapes.ts'
+import { SCHEDULE_OPTIONS } from '../schedule/arbitrary.ts'
 import { parseStoredSchedule, ScheduleInvalid } from '../schedule/codec.ts'
 import { withFleetTimesIfNeeded } from '../schedule/fleet-arbitrary.ts'
 import { kinds } from '../schedule/kinds.ts'
-import type { OwnKinds } from '../schedule/own-kinds.ts'
+import type { OwnAction, OwnFault, OwnKinds } from '../schedule/own-kinds.ts'
 import type { Limits } from '../schedule/own-policy.ts'
-import type { Schedule } from '../schedule/schedule.ts'
+import type { Schedule, Step, When } from '../schedule/schedule.ts'
+import { MAX_STEPS, type ScheduleOptions } from './drawing.ts'
 
 export interface OnOneSchedule extends OwnPromises, OwnKinds {
   /** The folder for the report of a failure. Absent: a place of its own in `reports/runs`. */
@@ -26,6 +27,13 @@ export interface ToHoldOnOptions extends OnOneSchedule {
   /** Passes though machines still wait to reboot at the end, as for their window, if all else holds. Absent: that is undecided, and fails. */
   readonly mayWait?: boolean
 }
+
+/** What the steps of a kind of one's own say, its schema knows and no type. */
+export interface WithOwnSteps extends Omit<Schedule, 'steps'> {
+  readonly steps: readonly (Step | { readonly when: When; readonly do: string; readonly [field: string]: unknown })[]
+}
+
+export type SomeOwnKinds = { readonly faults: readonly OwnFault[] } | { readonly actions: readonly OwnAction[] }
 
 export interface ToHoldOptions extends ScheduleOptions, OnOneSchedule {
   /** Stops after so many schedules, and warns where there was time for fewer. Absent: there are as many as there is time for. */
@@ -59,9 +67,12 @@ const SCHEDULE = fields(
   "a schedule, such as parseSchedule(readFileSync(path, 'utf8'))",
 )
 
+/** An empty variable of the environment is 0 to `Number`. */
+const RUNS: Shape = (runs) => NUMBER(runs) ?? (Number(runs) >= 1 ? undefined : wrong(runs, '1 or more'))
+
 /** Promises, goals and choices are looked at by themselves. */
 const TYPES = fields({
-  ...{ runs: optional(NUMBER), seed: optional(NUMBER), maxSteps: optional(NUMBER) },
+  ...{ runs: optional(RUNS), seed: optional(NUMBER), maxSteps: optional(MAX_STEPS) },
   ...{ out: optional(TEXT), startsAt: optional(TEXT), faults: optional(STEPS), actions: optional(STEPS) },
   ...{ topology: optional(TOPOLOGY), tuning: optional(fields({})), limits: optional(fields({})) },
   units: optional(fields({})),
@@ -79,10 +90,10 @@ function refuseWrongChoices(options: ToHoldOptions): void {
   const choices = { pace: ['quick', 'realistic', 'mixed'], updates: HOW_OFTEN, fleet: HOW_OFTEN, without }
   for (const [name, allowed] of Object.entries(choices)) {
     const given: readonly string[] = [Reflect.get(options, name) ?? []].flat().map(String)
-    const wrong = given.find((value) => !allowed.includes(value))
-    if (wrong === undefined) continue
-    const meant = suggestion(wrong, allowed) || `, expected one of ${allowed.join(', ')}`
-    throw new RangeError(`${name} cannot be ${wrong}${meant}`)
+    const unfit = given.find((value) => !allowed.includes(value))
+    if (unfit === undefined) continue
+    const meant = suggestion(unfit, allowed) || `, expected one of ${allowed.join(', ')}`
+    throw new RangeError(`${name} cannot be ${unfit}${meant}`)
   }
 }
 
@@ -103,7 +114,7 @@ export function checked<Options extends ToHoldOptions>(options: Options, allowed
 }
 
 /** Its kinds of step must be known by now. */
-export function refuseWrongSchedule(schedule: Schedule): void {
+export function refuseWrongSchedule(schedule: Schedule | WithOwnSteps): asserts schedule is Schedule {
   refuse('toHoldOn: schedule', SCHEDULE(schedule), refuseWrongSchedule)
   refuseAsFile('toHoldOn: schedule', schedule)
 }

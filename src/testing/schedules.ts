@@ -4,8 +4,10 @@
 import fc from 'fast-check'
 import { minimise } from '../harness/minimise/minimise.ts'
 import { isSimpler } from '../harness/minimise/order.ts'
-import { scheduleArbitrary as drawn, type ScheduleOptions } from '../schedule/arbitrary.ts'
+import { refuse } from '../runtime/shapes.ts'
+import { scheduleArbitrary as drawn, SCHEDULE_OPTIONS } from '../schedule/arbitrary.ts'
 import type { Schedule } from '../schedule/schedule.ts'
+import { asPlain, DRAWING, OF_KINDS, refuseSlips, type ScheduleOptions, takeKinds } from './drawing.ts'
 
 class Schedules extends fc.Arbitrary<Schedule> {
   readonly #drawn: fc.Arbitrary<Schedule>
@@ -13,7 +15,7 @@ class Schedules extends fc.Arbitrary<Schedule> {
 
   constructor(options: ScheduleOptions) {
     super()
-    this.#drawn = drawn(options)
+    this.#drawn = drawn(asPlain(options))
     this.#keep = { keepTopology: options.topology !== undefined, keepFiles: options.units !== undefined }
   }
 
@@ -37,4 +39,9 @@ class Schedules extends fc.Arbitrary<Schedule> {
   }
 }
 
-export const scheduleArbitrary = (options: ScheduleOptions): fc.Arbitrary<Schedule> => new Schedules(options)
+export function scheduleArbitrary(options: ScheduleOptions = {}): fc.Arbitrary<Schedule> {
+  takeKinds(options, scheduleArbitrary)
+  refuse('scheduleArbitrary: options', DRAWING(options), scheduleArbitrary)
+  refuseSlips(options, { ...SCHEDULE_OPTIONS, ...OF_KINDS })
+  return new Schedules(options)
+}

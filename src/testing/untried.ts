@@ -1,4 +1,5 @@
-// What a test asked for and did not get, though no promise broke: it must not pass without a word.
+// What a test asked for and did not get, though no promise broke: it must not pass without a word. Mostly that is a
+// warning, since a slow machine gets less far.
 
 import type { HuntTally } from '../harness/hunt-tally.ts'
 import { openBesideWaits } from '../harness/judge.ts'
@@ -64,13 +65,4 @@ export function untried(tally: HuntTally, own: OnOneSchedule, isWanted: (kind: s
     ...promises.map(({ id }) => `${id} had no case in ${schedules(tally.runs)}: nothing says that it holds`),
     ...untriedKinds(tally, own, isWanted),
   ]
-}
-
-/**
- * No failure, since a slow machine gets less far; and not by the console, which some set-ups turn into one.
- * @param at the lines of the stack, which begin with that of the test
- */
-export function warn(warnings: readonly string[], at: string): void {
-  const [detail = ''] = at.split('\n')
-  for (const says of warnings) process.emitWarning(says, { type: 'SeatrialWarning', detail })
 }
