@@ -114,8 +114,18 @@ class RemoteManager implements UnitManager {
     const deadline = ++this.#deadlines
     clearInterval(this.#telling)
     const tell = () => ({ kind: 'until', deadline, at: until() === -Infinity ? Number.MIN_SAFE_INTEGER : until() })
-    yield* new Call(PORT, tell())
-    this.#telling = setInterval(() => void this.#served.ask(tell()).catch(() => {}), TELL_MS).unref()
+    let told = tell()
+    yield* new Call(PORT, told)
+    // only news, and one at a time: a machine that is short of processor time would never catch up
+    let isTelling = false
+    const tellNews = async (): Promise<void> => {
+      if (isTelling || tell().at === told.at) return
+      isTelling = true
+      told = tell()
+      await this.#served.ask(told).catch(() => {})
+      isTelling = false
+    }
+    this.#telling = setInterval(() => void tellNews(), TELL_MS).unref()
     yield* this.#ask({ kind: 'order', what: 'allow', deadline, args: [[...units]] })
   }
 
