@@ -1,17 +1,32 @@
 // What zincati makes of its files.
 
-import type { ConfFile } from '../../updates/engine/update-conf-text.ts'
+import { isGroupName } from '../../locksmith/fleetlock/protocol.ts'
 import { closestName } from '../../runtime/meant.ts'
 import { type Checked, inOrder } from './checked.ts'
+import type { GivenFile } from './kind.ts'
 import type { Remark } from './remark.ts'
 import { timeMeant } from './values-meant.ts'
-import { NO_START, readZincati, type ZincatiConf, zincatiOrder, type ZincatiSetting } from './zincati.ts'
+import { filledIn, NO_START, readZincati, type ZincatiConf, zincatiOrder, type ZincatiSetting } from './zincati.ts'
+import { zincatiDoubts } from './zincati-doubts.ts'
 import { zoneFile } from './zone-file.ts'
 
-const STRATEGIES = ['immediate', 'periodic', 'fleet_lock', 'marker_file'] as const
+const STRATEGIES = ['immediate', 'periodic', 'fleet_lock'] as const
+
+/** What a machine of a trial says of them. */
+export function zincatiRemarks(conf: ZincatiConf): readonly Remark[] {
+  const last = new Map(conf.settings.map((setting) => [setting.name, setting]))
+  return [
+    ...conf.remarks,
+    ...strategyRemarks(last, conf),
+    // what a strategy needs is looked at only where it is chosen
+    ...(last.get('updates.strategy')?.text === 'periodic' ? conf.windows.flatMap(windowRemarks) : []),
+    ...zoneRemarks(last),
+    ...valueRemarks(last),
+  ]
+}
 
 /** @param ownZone the time zone of the machine, if it is known */
-export function checkZincati(files: readonly ConfFile[], ownZone?: string): Checked {
+export function checkZincati(files: readonly GivenFile[], ownZone?: string): Checked {
   const { read, masked } = zincatiOrder(files)
   const conf = readZincati(read)
   const last = new Map(conf.settings.map((setting) => [setting.name, setting]))
@@ -23,12 +38,9 @@ export function checkZincati(files: readonly ConfFile[], ownZone?: string): Chec
       says: 'is not read: a file of the same name counts for more',
       nature: 'note',
     })),
-    ...conf.remarks,
-    ...strategyRemarks(last, conf),
-    // what a strategy needs is looked at only where it is chosen
-    ...(last.get('updates.strategy')?.text === 'periodic' ? conf.windows.flatMap(windowRemarks) : []),
-    ...zoneRemarks(last),
-    ...valueRemarks(last),
+    ...files.flatMap(({ remarks: own = [] }) => own),
+    ...zincatiRemarks(conf),
+    ...zincatiDoubts(conf),
   ]
   return {
     kind: 'zincati',
@@ -68,9 +80,7 @@ function outcome(
       ? `by itself, ${windows.map(({ text }) => text).join('; ')} (${zone === 'localtime' ? ownZone : zone})`
       : strategy === 'fleet_lock'
         ? `by itself, with a slot of group ${group} from ${settings.get('updates.fleet_lock.base_url')?.text}`
-        : strategy === 'marker_file'
-          ? 'by itself, once the marker file allows it'
-          : 'by itself, as soon as an update is staged'
+        : 'by itself, as soon as an update is staged'
   return [
     { about: 'updates', says: 'as they come' },
     { about: 'reboots', says: reboots },
@@ -89,9 +99,11 @@ function strategyRemarks(settings: Settings, { windows }: ZincatiConf): readonly
     const better =
       closestName(name.replaceAll('-', '_'), STRATEGIES) ??
       STRATEGIES.find((known) => known.replace('_', '') === name.replace(/[-_]/g, ''))
+    // coreos/zincati #540 and #1103
+    const why = name === 'marker_file' ? 'was only proposed, and which zincati 0.0.30 does not have' : 'there is not'
     refuse(
       strategy,
-      `has the strategy "${name}", which there is not`,
+      `has the strategy "${name}", which ${why}`,
       better ? `write strategy = "${better}"` : `write ${STRATEGIES.join(', ')}`,
     )
   }
@@ -196,6 +208,13 @@ function valueRemarks(settings: Settings): readonly Remark[] {
     const { file, line, text } = setting
     found.push({ file, line, says: `has ${name} "${text}", expected ${expected}: ${NO_START}`, nature: 'refused' })
   }
+  const group = settings.get('identity.group')
+  if (group?.text && !isGroupName(group.text)) {
+    const { file, line, text } = group
+    const says = `has identity.group "${text}", expected only A-Z a-z 0-9 . -: ${NO_START}`
+    const remedy = `write group = "${text.trim().replaceAll(/[^a-z\d.]+/gi, '-')}"`
+    found.push({ file, line, says, remedy, nature: 'refused' })
+  }
   check('identity.rollout_wariness', (text) => Number(text) >= 0 && Number(text) <= 1, '0 to 1')
   check(
     'identity.node_uuid',
@@ -205,7 +224,7 @@ function valueRemarks(settings: Settings): readonly Remark[] {
   check('agent.timing.steady_interval_secs', (text) => Number(text) > 0, 'more than 0')
   check(
     'updates.fleet_lock.base_url',
-    (text) => text === '' || /^https?:\/\//.test(text),
+    (text) => text === '' || (/^https?:\/\//.test(text) && URL.canParse(filledIn(text))),
     'an http or https URL',
     'fleet_lock',
   )

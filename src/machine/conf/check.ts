@@ -24,7 +24,7 @@ export function checkConfig(files: readonly KnownFile[], zone?: string): readonl
       ? []
       : [withRemarksOf([...units, ...confs], checkUpdateConf(confs, units, zone))]),
     ...fleets.map((file) => withRemarksOf([file], checkFleet(file))),
-    ...(zincati.length === 0 ? [] : [withRemarksOf(zincati, checkZincati(zincati, zone))]),
+    ...(zincati.length === 0 ? [] : [checkZincati(zincati, zone)]),
   ]
 }
 

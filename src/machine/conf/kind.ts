@@ -35,5 +35,9 @@ export function confKind({ name, text, kind }: GivenFile): ConfKind | undefined 
   return keys.some((key) => KEYS.includes(key) || keyMeant(key) !== undefined) ? 'update.conf' : undefined
 }
 
+const SECTION = `["']?(?:updates|identity|cincinnati|agent)\\b["']?`
+/** In brackets, before a dot, or as a table in one line. */
+const OF_ZINCATI = new RegExp(String.raw`^\s*(?:\[{1,2}[ \t]*${SECTION}|${SECTION}[ \t]*(?:\.|=[ \t]*\{))`, 'm')
+
 /** Its sections are nobody else's. */
-export const isOfZincati = (text: string): boolean => /^\s*\[{1,2}(?:updates|identity|cincinnati|agent)\b/m.test(text)
+export const isOfZincati = (text: string): boolean => OF_ZINCATI.test(text)

@@ -3,9 +3,10 @@
 import type { ConfFile } from '../../updates/engine/update-conf-text.ts'
 import type { MachineSpec, WindowSpec } from '../topology.ts'
 import { windowWith } from '../window-times.ts'
-import { checkZincati } from './check-zincati.ts'
+import { zincatiRemarks } from './check-zincati.ts'
+import { inOrder } from './checked.ts'
 import type { ConfProblem } from './update-conf.ts'
-import { readZincati, type ZincatiConf, zincatiOrder } from './zincati.ts'
+import { readZincati, settingOf, type ZincatiConf, zincatiOrder } from './zincati.ts'
 
 /** Where a machine of a trial has its one. */
 export const ZINCATI_PATH = '/etc/zincati/config.d/55-updates.toml'
@@ -18,16 +19,21 @@ export interface ByZincati {
 
 /** @param files they count in the order of their names */
 export function configuredByZincati(spec: MachineSpec, files: readonly ConfFile[]): ByZincati {
-  const [conf, checked] = [readZincati(zincatiOrder(files).read), checkZincati(files)]
-  const value = (name: string): string | undefined => conf.settings.findLast((setting) => setting.name === name)?.text
+  const { read } = zincatiOrder(files)
+  const conf = readZincati(read)
+  const said = inOrder(
+    read.map(({ name }) => name),
+    zincatiRemarks(conf),
+  )
+  const value = (name: string): string | undefined => settingOf(conf, name)?.text
   const strategy = value('updates.strategy') ?? 'immediate'
   const window = strategy === 'periodic' ? windowOf(conf, value('updates.periodic.time_zone') ?? 'UTC') : undefined
   const rowOf = (file: string, line: number): string =>
     files.find(({ name }) => name === file)?.text.split('\n')[line - 1] ?? ''
-  const problems = checked.remarks
+  const problems = said
     .filter(({ nature }) => nature === 'refused')
     .map(({ file, line, says }) => ({ file, line, value: rowOf(file, line).trim().slice(0, 200), says }))
-  const remarks = checked.remarks.flatMap(({ line, says, nature }) => (nature ? [] : `line ${line} ${says}`))
+  const remarks = said.flatMap(({ line, says, nature }) => (nature ? [] : `line ${line} ${says}`))
   const server = strategy === 'fleet_lock' ? value('updates.fleet_lock.base_url') : undefined
   if (server !== undefined) remarks.unshift(`the FleetLock server of this trial stands for ${server}`)
   const rest = { problems, ...(remarks.length > 0 && { remarks }) }
@@ -37,10 +43,7 @@ export function configuredByZincati(spec: MachineSpec, files: readonly ConfFile[
   if (strategy === 'fleet_lock') {
     return { ...rest, spec: { ...others, strategy: 'fleetlock', group: value('identity.group') || 'default' } }
   }
-  return {
-    ...rest,
-    spec: { ...others, strategy: strategy === 'marker_file' ? 'off' : 'reboot', ...(window && { window }) },
-  }
+  return { ...rest, spec: { ...others, strategy: 'reboot', ...(window && { window }) } }
 }
 
 function windowOf({ windows }: ZincatiConf, zone: string): WindowSpec | undefined {

@@ -41,13 +41,28 @@ export interface ZincatiConf {
   readonly settings: readonly ZincatiSetting[]
   readonly windows: readonly ZincatiSetting[]
   readonly remarks: readonly Remark[]
+  /** Of settings that stand below a window, and so are a part of that. */
+  readonly strays: readonly Remark[]
 }
+
+/** The one that counts. */
+export const settingOf = ({ settings }: ZincatiConf, name: string): ZincatiSetting | undefined =>
+  settings.findLast((setting) => setting.name === name)
+
+/** A URL with a word in the place of each variable that zincati knows. */
+export const filledIn = (url: string): string => url.replaceAll(/\$\{(basearch|group|platform|stream)\}/g, '$1')
 
 const base = (name: string): string => name.slice(name.lastIndexOf('/') + 1)
 
+/** Also in a copy of a machine's tree. */
+function rank({ name }: ConfFile): number {
+  const [, top] =
+    /(?:^|\/)(usr|run|etc)\/(?:lib\/)?zincati\/config\.d\/[^/]*$/.exec(name) ?? /^\/(usr|run)\//.exec(name) ?? []
+  return top === 'usr' ? 0 : top === 'run' ? 1 : 2
+}
+
 /** By their names, wherever they are; of the same name only that in /etc, then /run, counts. */
 export function zincatiOrder(files: readonly GivenFile[]): { read: readonly ConfFile[]; masked: readonly ConfFile[] } {
-  const rank = ({ name }: ConfFile): number => (name.startsWith('/usr/') ? 0 : name.startsWith('/run/') ? 1 : 2)
   const sorted = files.toSorted(
     (a, b) =>
       Number(a.isLast ?? false) - Number(b.isLast ?? false) ||
@@ -64,6 +79,7 @@ export function readZincati(files: readonly ConfFile[]): ZincatiConf {
   const settings: ZincatiSetting[] = []
   const windows: ZincatiSetting[] = []
   const remarks: Remark[] = []
+  const strays: Remark[] = []
   for (const { name: file, text } of files) {
     const root = tomlOf(text)
     if (root instanceof TomlInvalid) {
@@ -103,14 +119,18 @@ export function readZincati(files: readonly ConfFile[]): ZincatiConf {
               )
             }
           }
-          for (const [key, found] of window.members)
-            if (!Object.hasOwn(WINDOW, key)) remarks.push(unknown(file, key, found, Object.keys(WINDOW)))
+          for (const [key, found] of window.members) {
+            if (Object.hasOwn(WINDOW, key)) continue
+            const astray = straysIn(file, { ...window, members: new Map([[key, found]]) })
+            strays.push(...astray)
+            if (astray.length === 0) remarks.push(unknown(file, key, found, Object.keys(WINDOW)))
+          }
           windows.push({ file, line: window.line, name, text: windowText(window), value: window })
         }
       } else settings.push({ file, line: value.line, name, text: value.text, value })
     }
   }
-  return { settings, windows, remarks }
+  return { settings, windows, remarks, strays }
 }
 
 function tomlOf(text: string): TomlValue | TomlInvalid {
@@ -131,7 +151,7 @@ const fits = (kind: TomlKind, wanted: TomlKind): boolean =>
   kind === wanted || (wanted === 'float' && kind === 'integer')
 
 function wordsFor(name: string, { text, kind }: TomlValue, wanted: TomlKind): string | undefined {
-  const key = name.slice(name.lastIndexOf('.') + 1)
+  const key = keyOf(name)
   if (name === 'updates.periodic.window') return 'write [[updates.periodic.window]], in two brackets'
   if (wanted === 'array' && kind === 'string') return `write ${key} = ["${text}"]`
   if (wanted === 'string') return `write ${key} = "${text}"`
@@ -151,11 +171,11 @@ function* leaves(table: TomlValue, above = ''): Generator<readonly [string, Toml
 const isPart = (name: string): boolean => Object.keys(SETTINGS).some((known) => known.startsWith(`${name}.`))
 
 function unknown(file: string, name: string, { line }: TomlValue, known = Object.keys(SETTINGS)): Remark {
-  const key = name.slice(name.lastIndexOf('.') + 1)
+  const key = keyOf(name)
   const better =
     closestName(name, known) ??
-    known.find((each) => each.slice(each.lastIndexOf('.') + 1) === key) ??
-    known.find((each) => closestName(key, [each.slice(each.lastIndexOf('.') + 1)]) !== undefined)
+    known.find((each) => keyOf(each) === key) ??
+    known.find((each) => closestName(key, [keyOf(each)]) !== undefined)
   if (better === undefined) return { file, line, says: `sets ${name}, which zincati does not know`, nature: 'note' }
   return {
     file,
@@ -164,6 +184,19 @@ function unknown(file: string, name: string, { line }: TomlValue, known = Object
     remedy: `write ${better}`,
   }
 }
+
+/** In TOML all that follows the heading of a window belongs to it, up to the next heading. */
+const straysIn = (file: string, window: TomlValue): readonly Remark[] =>
+  [...leaves(window)].flatMap(([name, { line }]) => {
+    const key = keyOf(name)
+    const home = Object.keys(SETTINGS).findLast((each) => keyOf(each) === key || closestName(key, [keyOf(each)]))
+    if (home === undefined) return []
+    const section = home.slice(0, home.lastIndexOf('.'))
+    const remedy = `${keyOf(home) === name ? 'move it' : `write ${keyOf(home)}`} below [${section}]`
+    return { file, line, says: `sets ${name} as a part of the window above it, which zincati passes over`, remedy }
+  })
+
+const keyOf = (name: string): string => name.slice(name.lastIndexOf('.') + 1)
 
 function windowText({ members }: TomlValue): string {
   const [days, start, length] = Object.keys(WINDOW).map((key) => members.get(key))
