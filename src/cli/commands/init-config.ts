@@ -7,6 +7,8 @@ import { dropIn } from '../../machine/conf/drop-in.ts'
 import { confKind } from '../../machine/conf/kind.ts'
 import type { Remark } from '../../machine/conf/remark.ts'
 import { readUpdateConf } from '../../machine/conf/update-conf.ts'
+import { readZincati, zincatiOrder } from '../../machine/conf/zincati.ts'
+import { fixedId, ONE_SLOT } from '../../machine/conf/zincati-doubts.ts'
 import { configuredByZincati } from '../../machine/conf/zincati-machine.ts'
 import type { MachineSpec } from '../../machine/topology.ts'
 import { timesText } from '../../machine/window-times.ts'
@@ -95,6 +97,11 @@ function byUpdateConf(files: readonly KnownFile[] = [], dropIns: readonly KnownF
 function byZincati(files: readonly KnownFile[], ownZone: string | undefined): Partial<ClusterText> {
   const machine: MachineSpec = { id: 'm0', roles: ['worker'], group: 'app', strategy: 'reboot', channel: 'stable' }
   const { strategy, window, channel } = configuredByZincati(machine, files).spec
+  const id = fixedId(readZincati(zincatiOrder(files).read))
+  if (id) {
+    const says = `sets identity.node_uuid, and in the cluster each machine has an id of its own: real ${ONE_SLOT}`
+    warn(`${paint.yellow('left out')} ${printableLine(wordsOf({ ...id, says }))}`)
+  }
   const timeZone = window && (window.zone ?? ownZone)
   return {
     strategy,

@@ -16,6 +16,9 @@ const RESOURCE = z.object({
   local: TEXT,
   remote: z.unknown().optional(),
 })
+const NUMBER = z.number().optional().catch(undefined)
+const OWNER = z.object({ name: TEXT, id: NUMBER }).catch({})
+const NODE = z.object({ path: TEXT, mode: NUMBER, user: OWNER, group: OWNER })
 const DROP_IN = z.object({ name: TEXT, contents: TEXT, content: TEXT, contents_local: TEXT })
 const WRITTEN = listOf(z.object({ path: TEXT, content: z.instanceof(Uint8Array).or(TEXT), encoding: TEXT }))
 const UNITS = listOf(
@@ -25,6 +28,8 @@ const UNITS = listOf(
     enabled: FLAG,
     enable: FLAG,
     command: TEXT,
+    contents: TEXT,
+    content: TEXT,
     dropins: listOf(DROP_IN),
     'drop-ins': listOf(DROP_IN),
     drop_ins: listOf(DROP_IN),
@@ -36,11 +41,12 @@ export const CONFIG = z.object({
   variant: TEXT,
   storage: z
     .object({
-      files: listOf(z.object({ path: TEXT, contents: RESOURCE.catch({}), append: listOf(RESOURCE) })),
-      directories: listOf(z.object({ path: TEXT })),
+      files: listOf(NODE.extend({ contents: RESOURCE.catch({}), append: listOf(RESOURCE) })),
+      directories: listOf(NODE),
+      trees: listOf(z.object({ path: TEXT, local: TEXT })),
       links: listOf(z.object({ path: TEXT, target: TEXT })),
     })
-    .catch({ files: [], directories: [], links: [] }),
+    .catch({ files: [], directories: [], trees: [], links: [] }),
   ignition: z.object({ version: TEXT, config: z.record(z.string(), z.unknown()).catch({}) }).catch({ config: {} }),
   systemd: z.object({ units: UNITS }).catch({ units: [] }),
   write_files: WRITTEN,

@@ -2,24 +2,26 @@
 // serves them all.
 
 import { basename } from 'node:path'
-import { gunzipSync } from 'node:zlib'
 import { isScalar } from 'yaml'
 import type { GivenFile } from '../../machine/conf/kind.ts'
-import { zoneFile } from '../../machine/conf/zone-file.ts'
 import { printableLine } from '../../reporting/printable.ts'
 import type { ConfFile } from '../../updates/engine/update-conf-text.ts'
 import { UsageError } from '../exit.ts'
 import { paint, warn } from '../terminal.ts'
 import { documentOf } from '../yaml.ts'
-import { CONFIG, type Config, type Resource } from './config.ts'
+import { CONFIG, type Config } from './config.ts'
 import { startsEtcd } from './etcd.ts'
-import { filesOfFields, lineOf, type Parsed } from './fields.ts'
+import { filesOfFields } from './fields.ts'
 import { fleetConfOfFields } from './fleet.ts'
 import { isMeantAsCloudConfig, whyIgnored } from './header.ts'
+import { asPermitted } from './modes.ts'
 import { isNeighbour, ofOtherUnit, otherUnitOf } from './other-units.ts'
+import { isElsewhere, refuseElsewhere, textOf, treesLeftOut, unpacked } from './resource.ts'
+import { slipsOfFile } from './slips.ts'
 import { filesOfSwitches } from './switches.ts'
 import { refuseTwice } from './twice.ts'
-import { lastWritten, misnamed, onSystem } from './unread.ts'
+import { lastWritten, misnamed, onSystem, withRemarks } from './unread.ts'
+import { zoneOf } from './zone.ts'
 
 const UNITS = '/etc/systemd/system/'
 const WANTED =
@@ -66,11 +68,7 @@ export function provisionedBy(file: ConfFile, isStrict = false): Provisioned {
       if (isStrict) throw new UsageError(inner.ignored)
       warn(`${paint.yellow('mind')} ${printableLine(file.name)}: is taken as it was meant, but ${inner.ignored}`)
     }
-    for (const how of inner.takesIn) {
-      warn(
-        `${paint.yellow('left out')} ${printableLine(file.name)}: ignition.config.${how} takes in another config, which may overrule this`,
-      )
-    }
+    for (const what of inner.leftOut) warn(`${paint.yellow('left out')} ${printableLine(`${file.name}: ${what}`)}`)
     return inner
   } catch (cause) {
     throw cause instanceof UsageError ? new UsageError(`${file.name}: ${cause.message}`, { cause }) : cause
@@ -88,8 +86,8 @@ function byItself(file: ConfFile): readonly GivenFile[] {
 }
 
 interface Embedded extends Provisioned {
-  /** The fields by which it takes in other configs. */
-  readonly takesIn: readonly string[]
+  /** What it takes in from elsewhere, a sentence each. */
+  readonly leftOut: readonly string[]
   /** Why a machine gets none of it. */
   readonly ignored: string | undefined
 }
@@ -119,9 +117,10 @@ export function embeddedIn(text: string): Embedded | undefined {
     // what is appended goes on from the lines of the first part
     const first = parts.findIndex((part) => part !== undefined)
     const field = first === 0 ? ['contents'] : ['append', first - 1]
-    return first < 0
-      ? []
-      : [{ name: path, text: placed(parts.join(''), 'storage', 'files', index, ...field, 'inline') }]
+    const slips = WANTED.test(path) ? slipsOfFile(index, parsed) : []
+    if (first < 0 && slips.length === 0) return []
+    const inner = placed(parts.join(''), 'storage', 'files', index, ...field, 'inline')
+    return [withRemarks({ name: path, text: inner }, slips)]
   })
   const written = (['write_files', 'write-files'] as const).flatMap((list) =>
     config[list].flatMap(({ path = '', content, encoding = '' }, index) => {
@@ -148,7 +147,7 @@ export function embeddedIn(text: string): Embedded | undefined {
       }),
     ),
   )
-  const listed = [...stored, ...written, ...dropIns].flatMap((file) =>
+  const listed = [...asPermitted(stored, parsed), ...written, ...dropIns].flatMap((file) =>
     isOfNeighbour(file.name) ? ofOtherUnit(file, otherUnitOf(file.name) ?? '') : file,
   )
   const all = [...listed, ...filesOfFields(text, parsed), ...fleetConfOfFields(parsed)]
@@ -157,24 +156,16 @@ export function embeddedIn(text: string): Embedded | undefined {
     onSystem(file, config.variant),
   )
   const machine = { files, zone: zoneOf(config, parsed), isMember: startsEtcd(config, parsed) }
-  return { ...machine, takesIn: othersTakenIn(config), ignored: whyIgnored(text, value) }
+  return { ...machine, leftOut: [...othersTakenIn(config), ...treesLeftOut(config)], ignored: whyIgnored(text, value) }
 }
 
 /** Older tools write these fields though they are empty. */
 const othersTakenIn = ({ ignition }: Config): readonly string[] =>
   Object.entries(ignition.config).flatMap(([how, others]) =>
-    /"(?:inline|local|source)":"/.test(JSON.stringify(others)) ? how : [],
+    /"(?:inline|local|source)":"/.test(JSON.stringify(others))
+      ? `ignition.config.${how} takes in another config, which may overrule this`
+      : [],
   )
-
-/** @throws UsageError where the link leads nowhere, though it names a zone */
-function zoneOf({ storage: { links } }: Config, parsed: Parsed): string | undefined {
-  const index = links.findLastIndex(({ path }) => path === '/etc/localtime')
-  const [, written = ''] = /\/zoneinfo\/(.+)$/.exec(links[index]?.target ?? '') ?? []
-  const zone = zoneFile(written)
-  if (zone === undefined || zone === written) return zone
-  const line = lineOf(parsed, ['storage', 'links', index, 'target'])
-  throw new UsageError(`line ${line}: /etc/localtime leads nowhere, since no file is called ${written}: write ${zone}`)
-}
 
 /** Drop-ins count in the order of their names, wherever they are listed. */
 function asSystemdReads(files: readonly GivenFile[]): readonly GivenFile[] {
@@ -190,27 +181,3 @@ const DROP_IN_FIELDS = [
   ['coreos', 'drop-ins', 'content'],
   ['coreos', 'drop_ins', 'content'],
 ] as const
-
-const isElsewhere = ({ source, local, remote }: Resource): boolean =>
-  Boolean(local || remote || (source && !source.startsWith('data:')))
-
-/** Undefined: it has none. */
-function textOf(path: string, { inline, source, compression, local, remote }: Resource): string | undefined {
-  if (inline !== undefined || (source || local || remote) === undefined) return inline
-  const [, base64, data] = /^data:[^,]*?(;base64)?,(.*)$/s.exec(source ?? '') ?? []
-  if (data === undefined) return refuseElsewhere(path, local || source || 'another place')
-  const bytes = (): Buffer => Buffer.from(decodeURIComponent(data), base64 === undefined ? 'utf8' : 'base64')
-  return unpacked(path, bytes, compression === 'gzip')
-}
-
-function refuseElsewhere(path: string, where: string): never {
-  throw new UsageError(`${path} comes from ${where}: check that file, or what Butane makes of this one`)
-}
-
-function unpacked(path: string, bytes: () => Buffer, isCompressed: boolean): string {
-  try {
-    return (isCompressed ? gunzipSync(bytes()) : bytes()).toString('utf8')
-  } catch (cause) {
-    throw new UsageError(`the text of ${path} cannot be unpacked`, { cause })
-  }
-}

@@ -1,4 +1,4 @@
-// What is meant for the unit of a daemon and does not reach it, for a slip in the unit's name or in that of a field.
+// What is meant for a daemon and does not reach it, for a slip in the name of its unit, or in that of a field.
 //
 // Sources: Butane's specifications; coreos-cloudinit, Documentation/cloud-config.md.
 
@@ -52,4 +52,38 @@ function ofField(line: number, unit: string, field: string, known: readonly stri
   return better === undefined
     ? { line, says, remedy: 'remove it: mask: true switches a daemon off' }
     : { line, says: `${says}, did you mean "${better}"?`, remedy: `write ${better}` }
+}
+
+const OF_FILE = ['path', 'contents', 'append', 'overwrite', 'mode', 'user', 'group', 'filesystem']
+const OF_CONTENTS = [
+  'inline',
+  'local',
+  'source',
+  'remote',
+  'compression',
+  'verification',
+  'http_headers',
+  'httpHeaders',
+]
+
+/** Of an entry of storage.files. Butane only warns of a field that it does not know, and writes the file without it. */
+export function slipsOfFile(index: number, parsed: Parsed): readonly Slip[] {
+  const entry = ['storage', 'files', index]
+  const strangers = (path: typeof entry, known: readonly string[]): readonly Slip[] =>
+    entriesAt(parsed.value, path.join('.')).flatMap(([field]) => {
+      if (known.includes(field)) return []
+      const better = closestName(field, known)
+      const home = OF_CONTENTS.includes(field) ? 'move it below contents' : `write one of ${known.join(', ')}`
+      const says = `has the field "${field}", which has no effect there`
+      return { line: lineOfKey(parsed, [...path, field]), says, remedy: better ? `write ${better}` : home }
+    })
+  const contents = [...entry, 'contents']
+  const isText = entriesAt(parsed.value, entry.join('.')).some(
+    ([field, value]) => field === 'contents' && typeof value === 'string',
+  )
+  const asText = { says: 'has a text as contents, which Butane refuses', remedy: 'write contents: { inline: … }' }
+  return [
+    ...strangers(entry, OF_FILE),
+    ...(isText ? [{ line: lineOfKey(parsed, contents), ...asText }] : strangers(contents, OF_CONTENTS)),
+  ]
 }

@@ -7,14 +7,32 @@
 import { posix } from 'node:path'
 import { confKind, type ConfKind, type GivenFile } from '../../machine/conf/kind.ts'
 import type { Remark } from '../../machine/conf/remark.ts'
+import { closestName } from '../../runtime/meant.ts'
 import { realPath } from './twice.ts'
 
-const unread = (name: string, kind: ConfKind, remark: Omit<Remark, 'file'>): GivenFile => ({
+export const unread = (name: string, kind: ConfKind, remark: Omit<Remark, 'file'>): GivenFile => ({
   ...{ name, kind, text: '' },
   remarks: [{ file: name, ...remark }],
 })
 
-/** Undefined: its daemon finds it, or it is not in a folder of theirs. */
+export const withRemarks = (file: GivenFile, more: readonly Omit<Remark, 'file'>[]): GivenFile =>
+  more.length === 0
+    ? file
+    : { ...file, remarks: [...(file.remarks ?? []), ...more.map((remark) => ({ file: file.name, ...remark }))] }
+
+const CONFS = ['/etc/flatcar/update.conf', '/etc/coreos/update.conf', '/etc/fleet/fleet.conf']
+
+/** Where a daemon would find it, if its path is a slip of that. */
+function pathMeant(path: string): string | undefined {
+  const onMachine = path.replace(/^(?:.*\/)?etc\//, '/etc/')
+  if (!path.endsWith('.toml')) return CONFS.includes(onMachine) ? undefined : closestName(onMachine, CONFS)
+  const [, folder = ''] = /^(\/[^/]+\/[^/]+)\//.exec(onMachine) ?? []
+  // a folder of somebody's own, such as /src/zincati, is as near
+  const isSlip = closestName(folder, ['/etc/zincati']) !== undefined && /^\/(?:etc|ect)\//.test(folder)
+  return isSlip ? `/etc/zincati/config.d/${posix.basename(path)}` : undefined
+}
+
+/** Undefined: its daemon finds it, or it is not meant for one of them. */
 export function misnamed(path: string): GivenFile | undefined {
   const stem = posix.parse(path).name.replace(/^\.+/, '')
   if (/(?:^|\/)etc\/zincati\/(?!config\.d\/[^./][^/]*\.toml$)/.test(path)) {
@@ -25,7 +43,9 @@ export function misnamed(path: string): GivenFile | undefined {
     const says = 'is passed over: systemd reads no drop-in whose name does not end in .conf'
     return unread(path, 'locksmithd.service', { line: 0, says, remedy: `name it ${posix.dirname(path)}/${stem}.conf` })
   }
-  return undefined
+  const meant = pathMeant(path)
+  const kind = meant === undefined ? undefined : confKind({ name: meant, text: '' })
+  return kind && unread(path, kind, { line: 0, says: 'lies where no daemon looks', remedy: `name it ${meant}` })
 }
 
 /** By the `variant` of Butane. */
