@@ -77,6 +77,9 @@ export const configureAction: Action<Configure> = {
   canMoveTo: () => false, // it was drawn to suit its machine
   simpler: fewerChanges,
   *apply(step, { tuning }) {
+    if (step.text?.startsWith('@') === true && !step.text.includes('\n')) {
+      return { outcome: 'fail', detail: `${step.text} names a file, whose text was not put in its place` }
+    }
     return answerOf(yield* askConfigure(step.machine, textOf(step), tuning.callTimeoutMs))
   },
 }

@@ -10,6 +10,7 @@ import { type NamedUnit, namesIn, unitsNamed, unusedApps } from '../reporting/un
 import { closestName } from '../runtime/meant.ts'
 import type { Schedule } from '../schedule/schedule.ts'
 import { doubtfulChannels } from '../schedule/slips.ts'
+import { doubtsOfZincati } from '../schedule/zincati-steps.ts'
 import { windowsOfNoLength } from './no-length.ts'
 
 /**
@@ -25,6 +26,7 @@ export function doubtsAbout(written: Schedule, played: Schedule): readonly strin
     ...passedOverIn(files),
     ...misspeltApps(played.apps, unitsNamed(played)),
     ...doubtfulChannels(written),
+    ...doubtsOfZincati(written),
     ...windowsOfNoLength(written.topology.machines),
   ]
 }

@@ -17,6 +17,7 @@ import {
   type Post,
   reportSteadyUntilConfirmed,
 } from '../locksmith/fleetlock/strategy.ts'
+import { ZINCATI_GROUP } from '../locksmith/lock-beside.ts'
 import { leaveOtherGroups } from '../locksmith/other-groups.ts'
 import type { LockFact } from '../history/event.ts'
 import { Mailbox } from '../runtime/mailbox.ts'
@@ -48,12 +49,14 @@ const post: Post = function* (path, body, headers) {
   return yield* new Call<FleetLockPosted>(FLEETLOCK_PORT, { path, body, headers } satisfies FleetLockPost)
 }
 
-/** What the server is told: one slot for each group that the topology names. */
+/** Those that the topology names, and that of a zincati which is told none: `seatrial fleetlock` always serves it too. */
+export const servedGroups = (topology: Topology): readonly string[] =>
+  [...new Set([...groupsOf(topology), ZINCATI_GROUP])].filter((name) => name !== '')
+
+/** What the server is told: one slot for each group. */
 export const fleetLockConfig = (topology: Topology, tuning: Tuning): FleetLockConfig => ({
   tryForMs: tuning.callTimeoutMs / 2,
-  groups: groupsOf(topology)
-    .filter((name) => name !== '')
-    .map((name) => ({ name, slots: 1 })),
+  groups: servedGroups(topology).map((name) => ({ name, slots: 1 })),
 })
 
 /** The strategy `fleetlock`: steady once the boot is good, and a slot from the server before a reboot. */

@@ -9,6 +9,7 @@ import { groupsOf, type Topology } from '../machine/topology.ts'
 import { CHANNEL_ORDER } from '../updates/rollout/catalogue.ts'
 import { referencesIn } from './kinds.ts'
 import type { Schedule, Step } from './schedule.ts'
+import { unservedGroups } from './zincati-steps.ts'
 
 type Written = Pick<Schedule, 'topology' | 'steps'>
 
@@ -19,6 +20,7 @@ export function slipsIn({ topology, steps }: Written): readonly string[] {
     ...(offered.length === 0 ? [] : channelSlips(topology, offered)),
     ...configuredSlips({ topology, steps }, CHANNEL_ORDER),
     ...slipsOfSteps({ topology, steps }, () => true),
+    ...unservedGroups({ topology, steps }),
   ]
 }
 
