@@ -3,9 +3,20 @@
 import { expect } from '@jest/globals'
 import { violatedBy } from '../src/harness/judge.ts'
 import type { Tried } from '../src/harness/trial.ts'
+import type { Schedule } from '../src/schedule/schedule.ts'
 
-/** A storm ends with its last step, whose trigger a busy host is late for: this is only its limit. */
-export const STORM_MS = 120_000
+const [STORM_MS, SETTLE_MS] = [120_000, 90_000]
+
+/**
+ * With limits for a busy host: quick ones suit the simulation, where a boot takes no processor. It costs nothing, since a storm ends with
+ * its last step, and settling as soon as the cluster is at rest. Where somebody waits for good it never is.
+ */
+export function patiently(schedule: Schedule): Schedule {
+  const { tuning, expect: expected } = schedule
+  if (expected?.goals?.includes('holder-never-returns')) return schedule
+  const limits = { stormMs: Math.max(tuning.stormMs, STORM_MS), settleMs: Math.max(tuning.settleMs, SETTLE_MS) }
+  return { ...schedule, tuning: { ...tuning, ...limits } }
+}
 
 /** Fails unless every promise held, on solid ground; says in a line how one was broken, or why it is open. */
 export function hasHeld({ judgement }: Tried): void {

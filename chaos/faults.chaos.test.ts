@@ -10,7 +10,7 @@ import { fleetTimes } from '../src/schedule/fleet-arbitrary.ts'
 import type { Schedule, Step } from '../src/schedule/schedule.ts'
 import { describeOperation } from '../src/schedule/words.ts'
 import { dockerWorld } from '../src/worlds/docker/docker-world.ts'
-import { hasHeld, STORM_MS } from './as-expected.ts'
+import { hasHeld, patiently } from './as-expected.ts'
 import { isHarnessFailure } from './harness-failure.ts'
 
 const at = { at: 0 }
@@ -158,11 +158,11 @@ describe('in containers each of these is witnessed, at its beginning and at its 
         version: 1,
         seed: 1,
         topology,
-        tuning: { ...tuning, stormMs: STORM_MS },
+        tuning,
         steps: [first, ...steps],
       }
       await using world = dockerWorld()
-      const tried = await runTrial(world, schedule, reference)
+      const tried = await runTrial(world, patiently(schedule), reference)
       const { recording } = tried
       expect(recording.events.filter(isHarnessFailure)).toEqual([])
       const seen = recording.events.flatMap((event) =>
@@ -190,7 +190,7 @@ test('a write of the FleetLock server reaches a real etcd after the server has g
   ]
   const schedule: Schedule = { seatrial: 'schedule', version: 1, seed: 1, topology: asking, tuning: QUICK, steps }
   await using world = dockerWorld()
-  const tried = await runTrial(world, schedule, reference)
+  const tried = await runTrial(world, patiently(schedule), reference)
   hasHeld(tried)
   const { events } = tried.recording
   const seen = events.filter((event) => event.kind === 'step.witnessed')
@@ -199,4 +199,4 @@ test('a write of the FleetLock server reaches a real etcd after the server has g
   const before = events.filter(({ kind, at }) => kind === 'lock.attempt' && at > seen[0]!.at && at < taken.at)
   expect(before.length).toBeGreaterThan(1) // it had tried anew
   expect(taken.at - before[0]!.at).toBeGreaterThan(QUICK.callTimeoutMs / 2)
-}, 120_000)
+})

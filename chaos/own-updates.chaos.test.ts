@@ -11,7 +11,7 @@ import { runTrial, type Tried } from '../src/harness/trial.ts'
 import type { Platform, UpdatesProgram } from '../src/machine/platform.ts'
 import type { Step } from '../src/schedule/schedule.ts'
 import { dockerWorld } from '../src/worlds/docker/docker-world.ts'
-import { hasHeld } from './as-expected.ts'
+import { hasHeld, patiently } from './as-expected.ts'
 import { goTool, whereGoIs } from './go-tool.ts'
 import { PYTHON, pythonImage } from './python-image.ts'
 
@@ -25,7 +25,7 @@ async function tried(name: string, updates: UpdatesProgram, more: readonly Step[
   const schedule = scenariosIn('updates').find((scenario) => scenario.name === name)
   if (schedule === undefined) throw new Error(`there is no scenario ${name}`)
   await using world = dockerWorld({ platformModule })
-  return await runTrial(world, { ...schedule, steps: [...schedule.steps, ...more] }, platform)
+  return await runTrial(world, patiently({ ...schedule, steps: [...schedule.steps, ...more] }), platform)
 }
 
 /** As the page does it with curl, which not every host has. */

@@ -7,7 +7,7 @@ import { QUICK } from '../src/machine/tuning.ts'
 import { cluster } from '../src/schedule/arbitrary.ts'
 import type { Schedule } from '../src/schedule/schedule.ts'
 import { dockerWorld } from '../src/worlds/docker/docker-world.ts'
-import { hasHeld, STORM_MS } from './as-expected.ts'
+import { hasHeld, patiently } from './as-expected.ts'
 
 const machines = cluster({ both: 3 }).machines
 
@@ -30,7 +30,7 @@ const schedule: Schedule = {
       { ...machines[2]!, strategy: 'off' },
     ],
   },
-  tuning: { ...QUICK, stormMs: STORM_MS, settleMs: 2 * MIDNIGHT },
+  tuning: QUICK,
   steps: [
     { when: { at: 0 }, do: 'ask-reboot', machine: 'm2' },
     // an operator tries once: nobody else may want the lock yet
@@ -42,7 +42,7 @@ const schedule: Schedule = {
 
 test('machines wait for their windows, one with the strategy off for its operator', async () => {
   await using world = dockerWorld()
-  const tried = await runTrial(world, schedule, reference)
+  const tried = await runTrial(world, patiently(schedule), reference)
   const { recording } = tried
   hasHeld(tried)
   const reboots = recording.events.filter((event) => event.kind === 'reboot.started')
@@ -50,7 +50,7 @@ test('machines wait for their windows, one with the strategy off for its operato
   expect(reboots.find(({ machine }) => machine === 'm2')).toMatchObject({ strategy: 'locksmithctl' })
   const early = reboots.filter(({ machine, at }) => machine !== 'm2' && at < MIDNIGHT)
   expect(early).toEqual([])
-}, 120_000)
+})
 
 test('machines ask a FleetLock server over real HTTP, and take turns', async () => {
   const fleet: Schedule = {
@@ -70,7 +70,7 @@ test('machines ask a FleetLock server over real HTTP, and take turns', async () 
     ],
   }
   await using world = dockerWorld()
-  const tried = await runTrial(world, fleet, reference)
+  const tried = await runTrial(world, patiently(fleet), reference)
   const { recording } = tried
   hasHeld(tried)
   const reboots = recording.events.filter((event) => event.kind === 'reboot.started')
@@ -78,4 +78,4 @@ test('machines ask a FleetLock server over real HTTP, and take turns', async () 
     'm1 fleetlock',
     'm2 fleetlock',
   ])
-}, 120_000)
+})

@@ -9,7 +9,7 @@ import { QUICK_UPDATES } from '../src/machine/tuning.ts'
 import { cluster } from '../src/schedule/arbitrary.ts'
 import type { Schedule, Step, TriggerEvent } from '../src/schedule/schedule.ts'
 import { dockerWorld } from '../src/worlds/docker/docker-world.ts'
-import { STORM_MS } from './as-expected.ts'
+import { patiently } from './as-expected.ts'
 
 const OLD = '1.0.0'
 const NEW = '1.1.0'
@@ -47,7 +47,7 @@ test.each(trials.map((cuts) => ({ cuts, whats: cuts.map(([what]) => what).join('
       topology: {
         machines: machines.map((spec) => (updating.includes(spec.id) ? { ...spec, channel: 'alpha' } : spec)),
       },
-      tuning: { ...QUICK_UPDATES, stormMs: STORM_MS, settleMs: AT_ONCE * QUICK_UPDATES.settleMs },
+      tuning: QUICK_UPDATES,
       steps: [
         { when: { at: 0 }, do: 'publish', version: NEW, channel: 'alpha' },
         ...cuts.map(([, on, plusMs], index): Step => {
@@ -57,7 +57,7 @@ test.each(trials.map((cuts) => ({ cuts, whats: cuts.map(([what]) => what).join('
       ],
     }
     await using world = dockerWorld()
-    const { judgement, recording } = await runTrial(world, schedule, reference)
+    const { judgement, recording } = await runTrial(world, patiently(schedule), reference)
     const { events } = recording
     const wrong = [...judgement.invariants.filter(({ verdict }) => verdict.kind !== 'holds'), ...broken(judgement)]
     expect(wrong).toEqual([])

@@ -11,7 +11,7 @@ import type { Schedule, Step } from '../src/schedule/schedule.ts'
 import { dockerWorld } from '../src/worlds/docker/docker-world.ts'
 import { findEngine } from '../src/worlds/docker/engine/find-engine.ts'
 import { ensureImages } from '../src/worlds/docker/images/ensure-images.ts'
-import { hasHeld, STORM_MS } from './as-expected.ts'
+import { hasHeld } from './as-expected.ts'
 
 /** It serves HTTP on a port of its own, is small, and is on every host that runs these tests. */
 const { toxiproxy: image } = await ensureImages(await findEngine())
@@ -38,7 +38,7 @@ const scheduleOf = (machines: number, steps: readonly Step[]): Schedule => ({
   topology: { machines: cluster({ both: machines }).machines.map((each) => ({ ...each, fleet: { metadata: {} } })) },
   tuning: {
     ...QUICK,
-    stormMs: 2 * STORM_MS,
+    stormMs: 240_000, // it ends with its last step, whose trigger a busy host is late for
     settleMs: 180_000, // a boot waits a third of it for apps, whose image a busy host pulls slowly
     // a host that is busy for some seconds does not cut anybody off
     fleet: { ...QUICK_FLEET, ttlSeconds: 10, stopTimeoutMs: 2_000, drainMs: 4_000 },

@@ -6,7 +6,7 @@ import { reference } from '../src/machine/reference.ts'
 import { garbledOnceUp } from '../platforms/seeded-bugs/written.ts'
 import type { Schedule } from '../src/schedule/schedule.ts'
 import { dockerWorld } from '../src/worlds/docker/docker-world.ts'
-import { hasHeld } from './as-expected.ts'
+import { hasHeld, patiently } from './as-expected.ts'
 
 test('the storm is not over before it is known what its last action began', async () => {
   const [start] = garbledOnceUp.steps
@@ -15,7 +15,7 @@ test('the storm is not over before it is known what its last action began', asyn
     steps: [start!, { when: { on: 'unit.up', plusMs: 0 }, do: 'compact' }],
   }
   await using world = dockerWorld()
-  const tried = await runTrial(world, schedule, reference)
+  const tried = await runTrial(world, patiently(schedule), reference)
   expect(tried.recording.events.filter(({ kind }) => kind === 'step.skipped')).toEqual([])
   hasHeld(tried)
-}, 120_000)
+})

@@ -9,7 +9,7 @@ import { QUICK } from '../src/machine/tuning.ts'
 import { cluster } from '../src/schedule/arbitrary.ts'
 import type { Schedule } from '../src/schedule/schedule.ts'
 import { dockerWorld } from '../src/worlds/docker/docker-world.ts'
-import { hasHeld, STORM_MS } from './as-expected.ts'
+import { hasHeld, patiently } from './as-expected.ts'
 import { type Engine, findEngine } from '../src/worlds/docker/engine/find-engine.ts'
 import { APP_PORT, FLEET_API_PORT } from '../src/worlds/docker/in-container/config.ts'
 import { PID_LABEL } from '../src/worlds/docker/cleanup/run-labels.ts'
@@ -37,8 +37,6 @@ const schedule: Schedule = {
   },
   tuning: {
     ...QUICK,
-    stormMs: STORM_MS,
-    settleMs: 20_000,
     fleet: {
       ...{ ttlSeconds: 3, engineTtlSeconds: 2, engineIntervalMs: 200, agentIntervalMs: 500 },
       ...{ stopTimeoutMs: 500, fenceMs: 500, drainMs: 1_000 },
@@ -103,7 +101,7 @@ test('a fleet of three keeps its units running through the reboots of all of the
     asked = { unit, machine, answers: ask(engine, event) }
   }
   const world = dockerWorld()
-  const tried = await runTrial(world, schedule, reference, { onEvent })
+  const tried = await runTrial(world, patiently(schedule), reference, { onEvent })
   const { recording } = tried
   await world[Symbol.asyncDispose]()
 
@@ -125,4 +123,4 @@ test('a fleet of three keeps its units running through the reboots of all of the
     app: `${asked?.unit} on ${asked?.machine}`,
   })
   expect(await left(engine)).toBe(0)
-}, 120_000)
+})

@@ -39,7 +39,7 @@ async function conducted(conductor: Program<void>, platform = reference): Promis
   const platformModule = fileURLToPath(new URL('./trusting-platform.ts', import.meta.url))
   await using world = dockerWorld(platform === reference ? {} : { platformModule })
   const trial = { topology, tuning: QUICK_UPDATES, seed: 1, platform, conductor }
-  const { events } = await world.run(trial, AbortSignal.timeout(60_000))
+  const { events } = await world.run(trial, AbortSignal.timeout(140_000))
   expect(events.filter((event) => isHarnessFailure(event) || event.kind === 'program.crashed')).toEqual([])
   return events
 }
@@ -88,7 +88,7 @@ test('a machine boots the release that it has installed, and falls back from tho
   // the release's program went on with the numbers of the boot loader's
   const boot = events.filter(({ source }) => source === 'm1.2')
   expect(boot.map(({ seq }) => seq)).toEqual(boot.map((_, index) => index + 1))
-}, 120_000)
+})
 
 test('a release refuses what is not signed, and one that brings a variant runs that', async () => {
   function* conductor(): Program<void> {
@@ -116,7 +116,7 @@ test('a release refuses what is not signed, and one that brings a variant runs t
     'b 2.0.0',
     'a 3.0.0',
   ])
-}, 180_000)
+})
 
 test('what is wrong with the update server, or with the room on a disk, is seen while it lasts and no longer', async () => {
   const impaired: Record<string, UpdatesProbe> = {}
@@ -146,4 +146,4 @@ test('what is wrong with the update server, or with the room on a disk, is seen 
   expect(impaired['slow']?.ms).toBeGreaterThanOrEqual(500)
   expect(after.map(({ answers, payload }) => `${answers} ${payload}`)).toEqual(IMPAIRMENTS.map(() => 'true whole'))
   expect(rooms).toEqual(['has-room', 'full', 'has-room'])
-}, 120_000)
+})
