@@ -91,7 +91,7 @@ const rooms = [
     code: [
       ...[
         'history',
-        'machine/(?:topology|window|window-times|reboot|tuning)\\.ts',
+        'machine/(?:topology|window|window-times|reboot|tuning|unlock-command)\\.ts',
         'locksmith/(?:semaphore|window|fleetlock/airlock-document)\\.ts',
       ],
       ...['updates/version\\.ts', 'updates/rollout', 'updates/omaha/codes\\.ts'],

@@ -14,7 +14,7 @@ import {
   updatersOf,
   type WindowSpec,
 } from '../machine/topology.ts'
-import { machineField } from '../steps/fields.ts'
+import { machineField, namesAFile } from '../steps/fields.ts'
 import { noUpdateEngineOn } from '../steps/missing.ts'
 import type { Action } from './action.ts'
 import { answerOf } from './operator.ts'
@@ -77,7 +77,7 @@ export const configureAction: Action<Configure> = {
   canMoveTo: () => false, // it was drawn to suit its machine
   simpler: fewerChanges,
   *apply(step, { tuning }) {
-    if (step.text?.startsWith('@') === true && !step.text.includes('\n')) {
+    if (namesAFile(step.text)) {
       return { outcome: 'fail', detail: `${step.text} names a file, whose text was not put in its place` }
     }
     return answerOf(yield* askConfigure(step.machine, textOf(step), tuning.callTimeoutMs))

@@ -13,6 +13,7 @@ import type { Tuning } from '../machine/tuning.ts'
 import type { Outcome, Program } from '../runtime/operation.ts'
 import { fieldOf } from '../runtime/shapes.ts'
 import { type Json, request } from '../runtime/wire.ts'
+import { namesAFile } from '../steps/fields.ts'
 import { noFleetOn } from '../steps/missing.ts'
 import type { Action, Answered } from './action.ts'
 import { shorterFiles } from './shorter-files.ts'
@@ -102,7 +103,7 @@ export const unitPath = (unit: string): string => `/fleet/v1/units/${encodeURICo
 function put(desired: TargetState) {
   return function* ({ machine, unit, file }: FileStep<string>, tuning: Tuning): Program<Answered> {
     let options: Json | undefined
-    if (file?.startsWith('@') === true && !file.includes('\n')) {
+    if (namesAFile(file)) {
       return { outcome: 'fail', detail: `${file} names a file, whose text was not put in its place` }
     }
     if (file !== undefined) {

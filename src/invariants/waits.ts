@@ -4,6 +4,7 @@
 import type { EventOf, MachineId } from '../history/event.ts'
 import { durationToStart } from '../locksmith/window.ts'
 import { hasFleetLock, type MachineSpec, majorityOf, membersOf, strategyOf } from '../machine/topology.ts'
+import { unlockCommand } from '../machine/unlock-command.ts'
 import { localTime, startOf } from '../machine/window.ts'
 import { bootedWell } from './history/booted-well.ts'
 import { inForce } from './history/configurations.ts'
@@ -154,10 +155,6 @@ function forItsTurn({ tuning, endedAt }: View, freeSince: number): Reason | unde
     ? { what: `for its turn at the lock, which came free at ${clock(freeSince)}`, forGood: false }
     : undefined
 }
-
-/** As one types it. Flatcar's own locksmithctl reads the group only before the command. */
-export const unlockCommand = (group: string, holder: MachineId): string =>
-  `locksmithctl ${group === '' ? '' : `--group ${group} `}unlock ${holder}`
 
 /** Why a machine needs a reboot: it was asked, or has an update that it does not run yet. */
 export type RebootNeed = EventOf<'reboot.asked'> | EventOf<'update.installed'>

@@ -6,3 +6,7 @@ import { z } from 'zod'
 export const machineField = z.string().describe('The machine that it is about')
 
 export const forMsField = z.int().positive().describe('How long it lasts before it is repaired')
+
+/** `@web.service` in place of a text: the commands put that file there, and nobody else does. */
+export const namesAFile = (text: unknown): boolean =>
+  typeof text === 'string' && text.startsWith('@') && !text.includes('\n')

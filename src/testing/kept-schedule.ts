@@ -5,12 +5,13 @@ import { type OwnPromises, violatedBy } from '../harness/judge.ts'
 import type { Tried } from '../harness/trial.ts'
 import type { Schedule } from '../schedule/schedule.ts'
 import { slipsIn, slipsOfSteps } from '../schedule/slips.ts'
+import { namesAFile } from '../steps/fields.ts'
 
 /** Only the commands put a file's text in place of its name: a schedule that is a value is in no folder. */
 export const filesNamed = ({ steps }: Schedule): readonly string[] =>
   steps.flatMap((step, index) => {
     const [field, text] = 'text' in step ? ['text', step.text] : ['file', 'file' in step ? step.file : undefined]
-    if (typeof text !== 'string' || !text.startsWith('@') || text.includes('\n')) return []
+    if (!namesAFile(text)) return []
     return [`steps[${index}].${field}: "${text}" names a file, which only the commands read: put its text there`]
   })
 
