@@ -31,16 +31,20 @@ export const MAX_STEPS = is(
   (most) => !NUMBER(most) && Number.isInteger(Number(most)) && Number(most) >= FEWEST_STEPS,
 )
 
-const MACHINES = fields({ machines: listOf(fields({ id: TEXT })) })
+export const MACHINES = fields({ machines: listOf(fields({ id: TEXT })) })
 const TOPOLOGY: Shape = (value) =>
   MACHINES(value) ??
   (fieldOf(fieldOf(value, 'machines'), 'length') === 0 ? { path: '', why: 'has no machines' } : undefined)
 
-const HOW_OFTEN = optional(oneOf('never', 'sometimes', 'always'))
+export const PACES = ['quick', 'realistic', 'mixed']
+export const HOW_OFTEN = ['never', 'sometimes', 'always']
+
+/** The one promise that is hunted for. */
+export const SOUGHT = is('the id of a promise; those of your own go in invariants: [ … ]', (id) => !TEXT(id))
 
 /** Kinds of one's own must be known by now. */
 export const DRAWING = fields({
-  ...{ pace: optional(oneOf('quick', 'realistic', 'mixed')), updates: HOW_OFTEN, fleet: HOW_OFTEN },
+  ...{ pace: optional(oneOf(...PACES)), updates: optional(oneOf(...HOW_OFTEN)), fleet: optional(oneOf(...HOW_OFTEN)) },
   ...{ maxSteps: optional(MAX_STEPS), topology: optional(TOPOLOGY) },
   without: optional(listOf(is('a kind of step', (name) => Object.hasOwn(kinds, String(name))))),
 })

@@ -14,7 +14,7 @@ import { kinds } from '../schedule/kinds.ts'
 import type { OwnAction, OwnFault, OwnKinds } from '../schedule/own-kinds.ts'
 import type { Limits } from '../schedule/own-policy.ts'
 import type { Schedule, Step, When } from '../schedule/schedule.ts'
-import { MAX_STEPS, type ScheduleOptions } from './drawing.ts'
+import { HOW_OFTEN, MACHINES, MAX_STEPS, PACES, type ScheduleOptions, SOUGHT } from './drawing.ts'
 
 export interface OnOneSchedule extends OwnPromises, OwnKinds {
   /** The folder for the report of a failure. Absent: a place of its own in `reports/runs`. */
@@ -60,10 +60,9 @@ export const OPTIONS: Readonly<Record<keyof ToHoldOptions, true>> = {
   ...SCHEDULE_OPTIONS,
 }
 
-const TOPOLOGY = fields({ machines: listOf(fields({ id: TEXT })) })
 const STEPS = listOf(fields({ do: TEXT }))
 const SCHEDULE = fields(
-  { topology: TOPOLOGY, tuning: fields({}), steps: STEPS },
+  { topology: MACHINES, tuning: fields({}), steps: STEPS },
   "a schedule, such as parseSchedule(readFileSync(path, 'utf8'))",
 )
 
@@ -74,20 +73,18 @@ const RUNS: Shape = (runs) => NUMBER(runs) ?? (Number(runs) >= 1 ? undefined : w
 const TYPES = fields({
   ...{ runs: optional(RUNS), seed: optional(NUMBER), maxSteps: optional(MAX_STEPS) },
   ...{ out: optional(TEXT), startsAt: optional(TEXT), faults: optional(STEPS), actions: optional(STEPS) },
-  ...{ topology: optional(TOPOLOGY), tuning: optional(fields({})), limits: optional(fields({})) },
+  ...{ topology: optional(MACHINES), tuning: optional(fields({})), limits: optional(fields({})) },
   units: optional(fields({})),
   mayWait: optional(oneOf(true, false)),
   timeoutMs: optional(is('milliseconds, or 0 for no limit', (ms) => !NUMBER(ms) && Number(ms) >= 0)),
-  invariant: optional(is('the id of a promise; those of your own go in invariants: [ … ]', (id) => !TEXT(id))),
+  invariant: optional(SOUGHT),
 })
-
-const HOW_OFTEN = ['never', 'sometimes', 'always']
 
 /** Types are often stripped unchecked, and `updates: true` would draw no update. */
 function refuseWrongChoices(options: ToHoldOptions): void {
   const { faults = [], actions = [] } = options
   const without = [...Object.keys(kinds), ...[...faults, ...actions].map((kind) => kind.do)]
-  const choices = { pace: ['quick', 'realistic', 'mixed'], updates: HOW_OFTEN, fleet: HOW_OFTEN, without }
+  const choices = { pace: PACES, updates: HOW_OFTEN, fleet: HOW_OFTEN, without }
   for (const [name, allowed] of Object.entries(choices)) {
     const given: readonly string[] = [Reflect.get(options, name) ?? []].flat().map(String)
     const unfit = given.find((value) => !allowed.includes(value))

@@ -6,15 +6,19 @@ import { judge as plainJudge, type OwnPromises } from '../harness/judge.ts'
 import { checkedPieces } from '../harness/own/pieces.ts'
 import { mistakeIn } from '../harness/own/platform.ts'
 import { checkedPromises, noSuchPromise } from '../harness/own/promises.ts'
-import { runTrial as plainTrial, runTrialNow as plainTrialNow, type TrialOptions } from '../harness/trial.ts'
-import type { Tried } from '../harness/trial.ts'
+import {
+  runTrial as plainTrial,
+  runTrialNow as plainTrialNow,
+  type TrialOptions,
+  type Tried,
+} from '../harness/trial.ts'
 import type { Platform } from '../machine/platform.ts'
-import { fields, FUNCTION, is, NUMBER, optional, refuse, TEXT } from '../runtime/shapes.ts'
+import { fields, FUNCTION, NUMBER, optional, refuse } from '../runtime/shapes.ts'
 import { SCHEDULE_OPTIONS } from '../schedule/arbitrary.ts'
 import type { OwnKinds } from '../schedule/own-kinds.ts'
 import type { Schedule } from '../schedule/schedule.ts'
 import type { InstantWorld, World } from '../worlds/world.ts'
-import { asPlain, DRAWING, OF_KINDS, refuseSlips, type ScheduleOptions, takeKinds } from './drawing.ts'
+import { asPlain, DRAWING, OF_KINDS, refuseSlips, type ScheduleOptions, SOUGHT, takeKinds } from './drawing.ts'
 import { filesNamed } from './kept-schedule.ts'
 import { warnBelow } from './warnings.ts'
 
@@ -69,7 +73,7 @@ const OF_HUNT: Readonly<Record<keyof HuntOptions, true>> = {
 const HUNT_TYPES = fields({
   ...{ world: fields({ runNow: FUNCTION }, 'simWorld'), clock: FUNCTION },
   ...{ seed: optional(NUMBER), maxRuns: optional(NUMBER), maxMs: optional(NUMBER) },
-  invariant: optional(is('the id of a promise; those of your own go in invariants: [ … ]', (id) => !TEXT(id))),
+  invariant: optional(SOUGHT),
 })
 
 function checked<Options extends OwnPromises>(options: Options, allowed: object): Options {
