@@ -5,16 +5,9 @@ import { existsSync, readdirSync, rmdirSync, rmSync, writeFileSync } from 'node:
 import { join } from 'node:path'
 import { UsageError } from './exit.ts'
 import { makeFolder } from './make-folder.ts'
-import { filesOfRunIn, OF_A_RUN } from './run-files.ts'
+import { filesOfRunIn, LOCK, OF_A_RUN } from './run-files.ts'
 import { beside, reasonOf } from './replace-file.ts'
 import { lockFile } from './run-lock.ts'
-
-/** The lock file of the run that writes there. It stays afterwards, and marks the folder as a run's. */
-const LOCK = '.seatrial'
-
-/** A run or a hunt has claimed the folder, and has left nothing there. */
-export const isOnlyClaimed = (folder: string): boolean =>
-  existsSync(join(folder, LOCK)) && [...OF_A_RUN].every((name) => !existsSync(join(folder, name)))
 
 /** Where the directory of a hunt has the runs of its other finds. */
 const FINDS = 'finds'

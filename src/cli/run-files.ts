@@ -1,6 +1,6 @@
 // Which files a run leaves in its directory, and how they are told from somebody's own.
 
-import { closeSync, openSync, readSync } from 'node:fs'
+import { closeSync, existsSync, openSync, readSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { statOf } from './read-text.ts'
 
@@ -30,6 +30,13 @@ const OF_A_CLUSTER = [...RECORD, 'report.html', 'report.md', 'junit.xml', 'summa
 const OF_SERVICES = ['schedule.json', 'result.json', 'report.html', 'summary.txt', 'services.log']
 /** All that a run of any kind may write. */
 export const OF_A_RUN: ReadonlySet<string> = new Set([...OF_A_CLUSTER, ...OF_SERVICES])
+
+/** The lock file of the run that writes there. It stays afterwards, and marks the folder as a run's. */
+export const LOCK = '.seatrial'
+
+/** A run or a hunt has claimed the folder, and has left nothing there. */
+export const isOnlyClaimed = (folder: string): boolean =>
+  existsSync(join(folder, LOCK)) && [...OF_A_RUN].every((name) => !existsSync(join(folder, name)))
 
 /** The directory of the run that this is one of the files of; any other path as it is. */
 export function runAt(path: string): string {

@@ -2,12 +2,11 @@
 
 import { dirname, join } from 'node:path'
 import type { RunResult } from '../reporting/result.ts'
-import { isOnlyClaimed } from './claim.ts'
 import { UsageError } from './exit.ts'
 import { readHistory, readResult } from './files.ts'
 import { readText, statOf } from './read-text.ts'
 import { typed } from './results.ts'
-import { inRun, startsAs } from './run-files.ts'
+import { inRun, isOnlyClaimed, startsAs } from './run-files.ts'
 
 /** As `readResult`. @throws UsageError */
 export async function readWholeResult(path: string): Promise<RunResult> {

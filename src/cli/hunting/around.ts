@@ -34,10 +34,11 @@ export async function readAround(paths: readonly string[], typed: string | undef
     if (found.length === 0) throw new UsageError(`${path}: has no schedule, expected some, or the directory of a run`)
     return found
   })
+  const own = await ownPromises()
   const schedules = new Map<string, Schedule>()
   for (const file of files) {
     const schedule = await readSchedule(file)
-    refuseTypos(file, schedule, await ownPromises())
+    refuseTypos(file, schedule, own)
     schedules.set(JSON.stringify(schedule), { ...schedule, name: schedule.name ?? nameOf(file) })
   }
   return { schedules: [...schedules.values()], platform: await platformOfAll(files, typed) }

@@ -7,7 +7,7 @@ import { areAmong } from '../../reporting/shares.ts'
 import { UsageError } from '../exit.ts'
 import { readResult } from '../files.ts'
 import { statOf } from '../read-text.ts'
-import { runAt } from '../run-files.ts'
+import { LOCK, runAt } from '../run-files.ts'
 
 /** Each once, however many links lead to it. What should be one and is not is there too, such as an empty folder: it is missing. */
 export const huntsIn = (paths: readonly string[]): Promise<readonly string[]> => each(paths.map(runAt), new Set(), true)
@@ -61,7 +61,7 @@ function foldersIn(path: string): readonly string[] {
 }
 
 const isOfRun = (path: string): boolean =>
-  ['result.json', 'history.jsonl', '.seatrial'].some((name) => existsSync(join(path, name)))
+  ['result.json', 'history.jsonl', LOCK].some((name) => existsSync(join(path, name)))
 
 /** Undefined: no hunt can be read there. */
 async function summaryIn(path: string): Promise<HuntSummary | undefined> {
