@@ -121,8 +121,11 @@ class RemoteManager implements UnitManager {
     const tellNews = async (): Promise<void> => {
       if (isTelling || tell().at === told.at) return
       isTelling = true
-      told = tell()
-      await this.#served.ask(told).catch(() => {})
+      const news = tell()
+      await this.#served.ask(news).then(
+        () => (told = news),
+        () => {},
+      )
       isTelling = false
     }
     this.#telling = setInterval(() => void tellNews(), TELL_MS).unref()
