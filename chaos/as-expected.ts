@@ -5,7 +5,8 @@ import { violatedBy } from '../src/harness/judge.ts'
 import type { Tried } from '../src/harness/trial.ts'
 import type { Schedule } from '../src/schedule/schedule.ts'
 
-const [STORM_MS, SETTLE_MS] = [120_000, 90_000]
+const STORM_MS = 120_000
+export const SETTLE_MS = 90_000
 
 /**
  * With limits for a busy host: quick ones suit the simulation, where a boot takes no processor. It costs nothing, since a storm ends with

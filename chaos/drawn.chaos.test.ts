@@ -9,12 +9,12 @@ import { cluster } from '../src/schedule/arbitrary.ts'
 import { formatSchedule } from '../src/schedule/codec.ts'
 import type { Schedule } from '../src/schedule/schedule.ts'
 import { dockerWorld } from '../src/worlds/docker/docker-world.ts'
+import { SETTLE_MS } from './as-expected.ts'
 
 const SEED = 815
 
 const source = drawn({ pace: 'quick', topology: cluster({ both: 3 }) }, SEED)
 /** Drawn times are for the simulation, where a boot takes no processor. Settling ends as soon as the cluster is at rest. */
-const SETTLE_MS = 90_000
 const schedules = Array.from({ length: 4 }, (): Schedule => {
   const schedule = source.next().value as Schedule // they never run out
   return { ...schedule, tuning: { ...schedule.tuning, settleMs: SETTLE_MS } }

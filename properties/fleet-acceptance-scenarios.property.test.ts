@@ -4,6 +4,7 @@ import { describe, expect, test } from '@jest/globals'
 import { violatedBy } from '../src/harness/judge.ts'
 import { runTrialNow } from '../src/harness/trial.ts'
 import { reference } from '../src/machine/reference.ts'
+import { firstFleetOf } from '../src/machine/topology.ts'
 import type { Step } from '../src/schedule/schedule.ts'
 import { simWorld } from '../src/worlds/sim/sim-world.ts'
 import { fleetScenarios, OUTCOMES, unexpected } from './fleet-scenarios.ts'
@@ -30,11 +31,9 @@ describe.each(fleetScenarios)('scenario $name of fleet in the simulation', (sche
 const uncut = fleetScenarios.filter(({ steps }) => steps.every((step) => step.do !== 'cut'))
 
 test.each(uncut)('scenario $name comes to the same on a host so busy that every message is late', (schedule) => {
-  const slow = schedule.topology.machines
-    .filter(({ fleet, spare }) => fleet !== undefined && spare !== true)
-    .map(({ id: machine }): Step => {
-      return { when: { at: 0 }, do: 'slow-link', machine, delayMs: 200, jitterMs: 100, forMs: 8_000 }
-    })
+  const slow = firstFleetOf(schedule.topology).map((machine): Step => {
+    return { when: { at: 0 }, do: 'slow-link', machine, delayMs: 200, jitterMs: 100, forMs: 8_000 }
+  })
   for (const seed of [1, 2, 3]) {
     const busy = { ...schedule, seed, steps: [...schedule.steps, ...slow] }
     expect(unexpected(schedule, runTrialNow(simWorld, busy, reference).recording.events)).toBeUndefined()
