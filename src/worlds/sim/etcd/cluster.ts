@@ -6,7 +6,7 @@
 //   election.ts  who leads                             leases.ts       the clocks of leases
 //   watches.ts, news-line.ts   streams of events       command.ts      what an entry of the log does
 //   delegated-leases.ts   leases that ports keep alive          races.ts        what is a matter of who is quicker
-//   looks.ts     when idle programs look again
+//   looks.ts     when idle programs look again           observer.ts     what the world is told
 //   maintenance.ts  what operators do to members; begin there for quota.ts, backend.ts, replacements.ts
 
 import type { Port } from '../../../runtime/host.ts'
@@ -14,7 +14,6 @@ import type { Kernel } from '../../../runtime/kernel.ts'
 import { unknown } from '../../../runtime/operation.ts'
 import type { RandomStream } from '../../../runtime/random.ts'
 import type { VirtualTimers } from '../../../runtime/virtual.ts'
-import type { WatchEvent } from '../../../store/contract.ts'
 import type { Endpoints } from '../../../store/endpoints.ts'
 import type { Network, Node } from '../network.ts'
 import type { StoreCall } from './call.ts'
@@ -25,21 +24,11 @@ import { Election } from './election.ts'
 import { Leases } from './leases.ts'
 import { Maintenance } from './maintenance.ts'
 import { type Health, Member } from './member.ts'
+import { type ClusterObserver, type Standing, tellChanges } from './observer.ts'
 import { Races } from './races.ts'
 import { Replication } from './replication.ts'
 import { Server } from './server.ts'
 import { Watches } from './watches.ts'
-
-/** Is told what happens, at once and in order. It must not call back into the cluster. */
-export interface ClusterObserver {
-  /** @param by the client that asked for it; undefined: the cluster itself */
-  committed(revision: number, events: readonly WatchEvent[], by: Node | undefined): void
-  /** The leader that can commit: undefined from the moment that it cannot any more. */
-  leaderChanged(leader: string | undefined, term: number): void
-  /** @param alone it runs, but does not hear the leader that the others have */
-  memberChanged(member: string, health: Health, alone: boolean): void
-  quorumChanged(has: boolean): void
-}
 
 export interface ClusterTuning {
   /** For real members only: the simulation has no heartbeats, and tells followers of each commit by a separate message. */
@@ -84,7 +73,7 @@ export class SimCluster {
   readonly #watches: Watches
   readonly #server: Server
   readonly #timeouts: DeadlinesByDelay<StoreCall>
-  #told: { readonly leader: Member | undefined; readonly term: number; readonly quorum: boolean }
+  #told: Standing
 
   constructor({ kernel, timers, network, random, races, members, tuning, observer }: ClusterOptions) {
     const { electionMs, requestTimeoutMs = 5000 + 2 * electionMs } = tuning
@@ -292,23 +281,10 @@ export class SimCluster {
     const before = this.#told
     const leader = this.#election.serving()
     const { term } = this.#replication
-    const quorum = this.#election.hasQuorum()
-    this.#told = { leader, term, quorum }
-    if (quorum !== before.quorum) this.#observer.quorumChanged(quorum)
-    if (leader) this.#tellWhoIsAlone(leader)
-    if (leader === before.leader && (leader === undefined || term === before.term)) return
-    this.#observer.leaderChanged(leader?.name, term)
-    if (leader && term !== before.term) this.#leases.promote()
-    if (leader) this.maintenance.replacements.retry()
-    if (leader) this.#server.retry(leader)
-  }
-
-  #tellWhoIsAlone(leader: Member): void {
-    for (const member of this.#members) {
-      const alone = member !== leader && !member.connected
-      if (!member.running || alone === member.alone) continue
-      member.alone = alone
-      this.#observer.memberChanged(member.name, member.health, alone)
-    }
+    this.#told = { leader, term, quorum: this.#election.hasQuorum() }
+    if (!tellChanges(this.#observer, this.#members, before, this.#told) || !leader) return
+    if (term !== before.term) this.#leases.promote()
+    this.maintenance.replacements.retry()
+    this.#server.retry(leader)
   }
 }
