@@ -83,6 +83,17 @@ test('every command that judges or counts knows them', () => {
   }
 })
 
+test('a find that broke one of them is refused where that is not known, also as a schedule alone', () => {
+  const broken = `() => ({ kind: 'violated', violation: { says: 'It is not.', at: 0, events: [] } })`
+  const cwd = folderWith(`export default { invariants: [{ ...${mine}, judge: ${broken} }] }`)
+  const seatrial = typedIn(cwd)
+  seatrial('hunt', '--seed', '1', '--runs', '1', '--updates', 'never', '--fleet', 'never', '--out', 'hunt')
+  expect(seatrial('replay', 'hunt')).toMatch(/^replay +the same/m)
+  renameSync(join(cwd, 'hunt', 'schedule.json'), join(cwd, 'kept.json'))
+  rmSync(join(cwd, 'seatrial.config.mjs'))
+  expect(seatrial('run', 'kept.json')).toContain('there is no invariant "mine"')
+})
+
 test('an action that computes for ever is cut off, and its line is named', () => {
   const cwd = folderWith(`import { z } from '${pathToFileURL(createRequire(main).resolve('zod')).href}'
 const spin = { do: 'spin', schema: z.strictObject({ do: z.literal('spin') }), words: () => 'spin', arbitrary() {},

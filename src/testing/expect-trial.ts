@@ -6,6 +6,7 @@ import { addOwnKinds } from '../harness/own/kinds.ts'
 import { checkedPieces } from '../harness/own/pieces.ts'
 import { mistakeIn } from '../harness/own/platform.ts'
 import { guardedSim } from '../cli/subject.ts'
+import { asFind } from '../harness/as-find.ts'
 import { hunt } from '../harness/hunt.ts'
 import { type HuntTally, Tally } from '../harness/hunt-tally.ts'
 import { goalsMissed, onlyWaits } from '../harness/judge.ts'
@@ -14,7 +15,7 @@ import type { Platform } from '../machine/platform.ts'
 import type { Schedule } from '../schedule/schedule.ts'
 import { asPlain } from './drawing.ts'
 import type { Broken, neverJudged, reportOf } from './failure.ts'
-import { asFind, refuseSlipsIn } from './kept-schedule.ts'
+import { refuseSlipsIn } from './kept-schedule.ts'
 import {
   checked,
   ON_ONE_SCHEDULE,

@@ -1,8 +1,7 @@
 // A schedule that a test keeps, written by hand or found: with a slip in it the test would pass without having tried what was meant.
 
 import { strangersExpected } from '../cli/slips.ts'
-import { type OwnPromises, violatedBy } from '../harness/judge.ts'
-import type { Tried } from '../harness/trial.ts'
+import type { OwnPromises } from '../harness/judge.ts'
 import type { Schedule } from '../schedule/schedule.ts'
 import { slipsIn, slipsOfSteps } from '../schedule/slips.ts'
 import { namesAFile } from '../steps/fields.ts'
@@ -29,12 +28,4 @@ export function refuseSlipsIn(schedule: Schedule, own: OwnPromises): readonly st
   ]
   if (first !== undefined) throw new RangeError(`toHoldOn: schedule.${first}`)
   return slipsIn(schedule)
-}
-
-/** The run, whose schedule says what it broke: whoever plays that without a promise of one's own is refused. */
-export function asFind<Run extends Tried>(tried: Run): Run {
-  const { schedule, judgement } = tried
-  if (judgement.verdict !== 'violated') return tried
-  const violated = [...new Set([...(schedule.expect?.violated ?? []), ...violatedBy(judgement)])]
-  return { ...tried, schedule: { ...schedule, expect: { ...schedule.expect, violated } } }
 }

@@ -1,8 +1,11 @@
 // What a hunt leaves: results of its finds, the one that matters most first, and what it saw as a whole.
 
 import { createHash } from 'node:crypto'
+import { asFind } from '../../harness/as-find.ts'
 import type { Caught, HuntOutcome } from '../../harness/hunt.ts'
 import type { Timed } from '../../harness/hunter.ts'
+import { violatedBy } from '../../harness/judge.ts'
+import { invariants } from '../../invariants/index.ts'
 import { putToTheTest } from '../../invariants/put-to-the-test.ts'
 import { eachBug, findsOf, type Hunted } from '../../reporting/hunted.ts'
 import { leftOpen } from '../../reporting/left-open.ts'
@@ -61,7 +64,10 @@ function runsOf(outcome: HuntOutcome, seed: number, about: AboutHunt): readonly 
     const { minimal, run, original, shrink, invariant, times = 1, fingerprint, flaky } = caught
     const shrunk = { fromSteps: original.steps.length, runs: shrink.runs, ms: Math.round(shrink.ms) }
     const origin = { seed, run, shrunk, drawn: original, invariant, times, ...(flaky && { flaky }) }
-    return result(minimal, { ...origin, ...(fingerprint !== undefined && { fingerprint }) })
+    return result(brokeOwnPromise(minimal) ? asFind(minimal) : minimal, {
+      ...origin,
+      ...(fingerprint !== undefined && { fingerprint }),
+    })
   }
   switch (outcome.kind) {
     case 'held':
@@ -72,6 +78,10 @@ function runsOf(outcome: HuntOutcome, seed: number, about: AboutHunt): readonly 
       return eachBug([outcome, ...(outcome.others ?? [])].map(bug))
   }
 }
+
+/** Other finds are judged alike anywhere, and once their bug is mended nothing is expected of them in vain. */
+const brokeOwnPromise = ({ judgement }: Timed): boolean =>
+  violatedBy(judgement).some((broken) => !invariants.some(({ id }) => id === broken))
 
 /** All that decides which schedules are drawn, and on what they run, but for the seed. Of files a digest will do. */
 function optionsOf(job: HuntJob, { platform: name, code }: AboutHunt): string {
