@@ -1,11 +1,12 @@
 import { spawnSync } from 'node:child_process'
-import { mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { chmodSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { afterAll, expect, test } from '@jest/globals'
 import { passingSample } from '../reporting/sample-result.ts'
+import { configFileOf } from './config-file.ts'
 import { ownPromises } from './own-promises.ts'
 import { refuseTypos } from './slips.ts'
 
@@ -33,8 +34,33 @@ test.each([
   ["export default { invariants: [{ id: 'mine' }] }", 'invariants[0] has no promise'],
   [`export default { invariants: [${mine}, ${mine}] }`, 'invariants[1]: there is a "mine" already'],
   [`export default { invariants: ${mine} }`, 'invariants is no list'],
+  [`export const invariants = [${mine}]\nexport default {}`, 'expected it within the default export'],
   ['export default {', 'cannot be loaded'],
 ])('%s is refused', async (text, why) => await expect(ownPromises(folderWith(text))).rejects.toThrow(why))
+
+const idsIn = async (folder: string) => (await ownPromises(folder)).invariants?.map(({ id }) => id)
+
+test('a default export that is a promise is waited for', async () =>
+  expect(await idsIn(folderWith(`export default Promise.resolve({ invariants: [${mine}] })`))).toEqual(['mine']))
+
+test('of two files none hides the other, but for what a compiler made of a source', async () => {
+  const folder = folderWith('export default {}')
+  writeFileSync(join(folder, 'seatrial.config.mts'), '')
+  expect(configFileOf(folder)).toBe(join(folder, 'seatrial.config.mts'))
+  writeFileSync(join(folder, 'seatrial.config.ts'), '')
+  expect(() => configFileOf(folder)).toThrow('expected only one of them')
+})
+
+test('that of a project counts in all of its folders, and in no other', async () => {
+  const root = folderWith(`export default { invariants: [${mine}] }`)
+  const [within, other] = [join(root, 'a', 'b'), join(root, 'other')]
+  for (const folder of [within, join(other, '.git')]) mkdirSync(folder, { recursive: true })
+  expect(await idsIn(within)).toBeUndefined() // it is no project yet
+  writeFileSync(join(root, 'package.json'), '{}')
+  expect([await idsIn(within), await idsIn(other)]).toEqual([['mine'], undefined])
+  chmodSync(root, 0o777)
+  expect([await idsIn(within), await idsIn(root)]).toEqual([undefined, ['mine']])
+})
 
 test('a schedule may expect them', async () => {
   const goal = `{ id: 'my-goal', says: 'it is', met: () => undefined }`
