@@ -58,8 +58,8 @@ function read(path: string): Provisioned<KnownFile> {
     return kind === undefined || kind === 'fleet.conf' ? [] : [{ ...file, kind }]
   })
   const isMarked = /^(?:efbbbf|fffe|feff)/.test(bytes.toString('hex', 0, 3))
-  // of the files that hold others only a cloud-config reaches the machine with its mark
-  if (isMarked && (text.startsWith('#cloud-config') || known.some((file) => file.text === text)))
+  // of the files that hold others only a cloud-config and Ignition's JSON reach the machine with their mark
+  if (isMarked && (/^(?:#cloud-config|\s*\{)/.test(text) || known.some((file) => file.text === text)))
     warn(`${paint.yellow('mind')} ${printableLine(path)}: ${MARKED}`)
   if (known.length === 0) {
     throw new UsageError(`${path}: expected an update.conf or a TOML file of zincati, or a file that holds one`)

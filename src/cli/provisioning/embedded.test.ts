@@ -155,7 +155,8 @@ describe('what stands twice', () => {
   ])('is refused, as by Ignition: %j', async (text) => await expect(checked(text)).rejects.toThrow(/line \d: .* twice/))
 
   test('was a way to append before version 3', async () => {
-    const files = [conf, { ...file(CONF, 'REBOOT_STRATEGY=off'), append: true }]
+    const ofIgnition = (text: string) => ({ path: CONF, contents: { source: `data:,${encodeURIComponent(text)}` } })
+    const files = [ofIgnition(conf.contents.inline), { ...ofIgnition('REBOOT_STRATEGY=off'), append: true }]
     const text = JSON.stringify({ ignition: { version: '2.3.0' }, storage: { files } })
     expect(await checked(text)).toEqual(saying(0, /from beta.*only when somebody/s))
   })

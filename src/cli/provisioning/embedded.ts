@@ -14,6 +14,7 @@ import { startsEtcd } from './etcd.ts'
 import { filesOfFields } from './fields.ts'
 import { fleetConfOfFields } from './fleet.ts'
 import { isMeantAsCloudConfig, whyIgnored } from './header.ts'
+import { isIgnition, whyRefused } from './ignition.ts'
 import { asPermitted } from './modes.ts'
 import { isNeighbour, ofOtherUnit, otherUnitOf } from './other-units.ts'
 import { isElsewhere, refuseElsewhere, textOf, treesLeftOut, unpacked } from './resource.ts'
@@ -63,12 +64,16 @@ export function provisionedBy(file: ConfFile, isStrict = false): Provisioned {
   try {
     const inner = embeddedIn(file.text)
     if (inner === undefined) return { files: byItself(file) }
-    if (inner.files.length === 0) throw new UsageError('holds no update.conf, fleet.conf or TOML of zincati')
+    if (inner.files.length === 0) {
+      const unread = inner.leftOut.map((what) => `; not read: ${what}`).join('')
+      throw new UsageError(`holds no update.conf, fleet.conf or TOML of zincati${unread}`)
+    }
     if (inner.ignored !== undefined) {
       if (isStrict) throw new UsageError(inner.ignored)
       warn(`${paint.yellow('mind')} ${printableLine(file.name)}: is taken as it was meant, but ${inner.ignored}`)
     }
-    for (const what of inner.leftOut) warn(`${paint.yellow('left out')} ${printableLine(`${file.name}: ${what}`)}`)
+    for (const what of inner.leftOut)
+      warn(`${paint.yellow('left out')} ${printableLine(`${file.name}: ${what}, which may overrule this`)}`)
     return inner
   } catch (cause) {
     throw cause instanceof UsageError ? new UsageError(`${file.name}: ${cause.message}`, { cause }) : cause
@@ -117,7 +122,7 @@ export function embeddedIn(text: string): Embedded | undefined {
     // what is appended goes on from the lines of the first part
     const first = parts.findIndex((part) => part !== undefined)
     const field = first === 0 ? ['contents'] : ['append', first - 1]
-    const slips = WANTED.test(path) ? slipsOfFile(index, parsed) : []
+    const slips = WANTED.test(path) ? slipsOfFile(index, parsed, isIgnition(text, config)) : []
     if (first < 0 && slips.length === 0) return []
     const inner = placed(parts.join(''), 'storage', 'files', index, ...field, 'inline')
     return [withRemarks({ name: path, text: inner }, slips)]
@@ -156,15 +161,14 @@ export function embeddedIn(text: string): Embedded | undefined {
     onSystem(file, config.variant),
   )
   const machine = { files, zone: zoneOf(config, parsed), isMember: startsEtcd(config, parsed) }
-  return { ...machine, leftOut: [...othersTakenIn(config), ...treesLeftOut(config)], ignored: whyIgnored(text, value) }
+  const ignored = isIgnition(text, config) ? whyRefused(text, config) : whyIgnored(text, value)
+  return { ...machine, leftOut: [...othersTakenIn(config), ...treesLeftOut(config)], ignored }
 }
 
 /** Older tools write these fields though they are empty. */
 const othersTakenIn = ({ ignition }: Config): readonly string[] =>
   Object.entries(ignition.config).flatMap(([how, others]) =>
-    /"(?:inline|local|source)":"/.test(JSON.stringify(others))
-      ? `ignition.config.${how} takes in another config, which may overrule this`
-      : [],
+    /"(?:inline|local|source)":"/.test(JSON.stringify(others)) ? `ignition.config.${how} takes in another config` : [],
   )
 
 /** Drop-ins count in the order of their names, wherever they are listed. */

@@ -42,5 +42,5 @@ export const treesLeftOut = ({ storage }: Config): readonly string[] =>
     const into = posix.join('/', path, '/')
     if (into === '/etc/zincati/' || FOLDERS.includes(into)) refuseElsewhere(path, local)
     const isAbove = FOLDERS.some((folder) => folder.startsWith(into))
-    return isAbove ? `storage.trees copies ${local} to ${path}, which may overrule this` : []
+    return isAbove ? `storage.trees copies ${local} to ${path}` : []
   })

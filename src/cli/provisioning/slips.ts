@@ -66,8 +66,10 @@ const OF_CONTENTS = [
   'httpHeaders',
 ]
 
-/** Of an entry of storage.files. Butane only warns of a field that it does not know, and writes the file without it. */
-export function slipsOfFile(index: number, parsed: Parsed): readonly Slip[] {
+const OF_BUTANE = new Set(['inline', 'local'])
+
+/** Of an entry of storage.files. Butane and Ignition only warn of a field that they do not know, and write the file without it. */
+export function slipsOfFile(index: number, parsed: Parsed, isIgnition: boolean): readonly Slip[] {
   const entry = ['storage', 'files', index]
   const strangers = (path: typeof entry, known: readonly string[]): readonly Slip[] =>
     entriesAt(parsed.value, path.join('.')).flatMap(([field]) => {
@@ -82,7 +84,15 @@ export function slipsOfFile(index: number, parsed: Parsed): readonly Slip[] {
     ([field, value]) => field === 'contents' && typeof value === 'string',
   )
   const asText = { says: 'has a text as contents, which Butane refuses', remedy: 'write contents: { inline: … }' }
+  const untranslated = entriesAt(parsed.value, contents.join('.')).filter(
+    ([field]) => isIgnition && OF_BUTANE.has(field),
+  )
   return [
+    ...untranslated.map(([field]) => ({
+      line: lineOfKey(parsed, [...contents, field]),
+      says: `has the field "${field}", which only Butane knows: Ignition leaves the file empty`,
+      remedy: 'write source with a data: URL, or have Butane make this config',
+    })),
     ...strangers(entry, OF_FILE),
     ...(isText ? [{ line: lineOfKey(parsed, contents), ...asText }] : strangers(contents, OF_CONTENTS)),
   ]
