@@ -57,6 +57,22 @@ test('what was played by hand can be played again, and means the same', async ()
   expect(again.judgement.verdict).toBe('holds')
 })
 
+test('a fault that the end of the trial cut short is as short when it is played again', async () => {
+  const first = await byHand((event, orders) => {
+    if (event.kind === 'phase' && event.phase === 'storm') {
+      orders.add(step({ do: 'hang', machine: 'm0', forMs: 600_000 }))
+      orders.add(step({ do: 'ask-reboot', machine: 'm2' }))
+    }
+    if (event.kind === 'reboot.asked') orders.close()
+  })
+  const again = await runTrial(simWorld, first.schedule, reference)
+  const [before, after] = [first, again].map(({ recording }) =>
+    recording.events.find(({ kind }) => kind === 'step.mended'),
+  )
+  expect((after?.at ?? NaN) - (before?.at ?? NaN)).toBeLessThanOrEqual(LEISURELY.callTimeoutMs + 1)
+  expect(again.recording.events.some(({ kind }) => kind === 'reboot.asked')).toBe(true)
+})
+
 test('a forwarded request is made in place of its step, which it makes a part of the schedule', async () => {
   const { recording, schedule } = await byHand((event, orders) => {
     if (event.kind === 'phase' && event.phase === 'storm') {
@@ -87,7 +103,7 @@ test('what was done one after the other is so when it is played again, however l
     )
   expect(await answers({ ...CLUSTER, steps })).toContain('fail') // there is no such unit yet
   expect(await answers({ ...CLUSTER, inTurn: true, steps })).toEqual(['ok', 'ok'])
-  expect(new Orders().asPlayed(CLUSTER, 0)).toMatchObject({ inTurn: true })
+  expect(new Orders().asPlayed(CLUSTER, { events: [], endedAt: 0 })).toMatchObject({ inTurn: true })
 })
 
 test('what is ordered after the end is not played', async () => {

@@ -5,6 +5,7 @@ import type { Answered } from '../actions/action.ts'
 import type { Port, Reply } from '../runtime/host.ts'
 import { Call } from '../runtime/operation.ts'
 import type { Schedule, Step } from '../schedule/schedule.ts'
+import type { Recording } from '../worlds/world.ts'
 
 /** The name of the port on which the conductor asks for the next order, and has requests forwarded. */
 export const ORDERS_PORT = 'orders'
@@ -52,12 +53,19 @@ export class Orders {
 
   /**
    * The schedule that the trial amounted to. Its requests are made in turn, since people waited for each answer before they
-   * went on.
-   * @param endedAt how long it took: a storm that is played again has that time
+   * went on. Its storm has all the time that the trial took, unless the end of the storm cut a fault short: then it ends as early.
    */
-  asPlayed(schedule: Schedule, endedAt: number): Schedule {
-    const stormMs = Math.max(schedule.tuning.stormMs, Math.ceil(endedAt))
-    return { ...schedule, inTurn: true, tuning: { ...schedule.tuning, stormMs }, steps: [...this.#steps] }
+  asPlayed(schedule: Schedule, { events, endedAt }: Pick<Recording, 'events' | 'endedAt'>): Schedule {
+    const { tuning } = schedule
+    const began = (phase: string): number | undefined =>
+      events.find((event) => event.kind === 'phase' && event.phase === phase)?.at
+    const lasted = (began('heal') ?? Infinity) - (began('storm') ?? 0)
+    const isCutShort = this.#steps.some(
+      (step) => 'at' in step.when && 'forMs' in step && step.when.at + (step.forMs ?? 0) > lasted,
+    )
+    // the last order may wait for its turn for as long as a call takes
+    const stormMs = Math.ceil(isCutShort ? lasted + tuning.callTimeoutMs : Math.max(tuning.stormMs, endedAt))
+    return { ...schedule, inTurn: true, tuning: { ...tuning, stormMs }, steps: [...this.#steps] }
   }
 
   /** For the conductor: the next order; undefined once there will be none. */

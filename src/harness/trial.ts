@@ -42,7 +42,7 @@ export async function runTrial(
   const recording = await (orders
     ? world.run({ ...trial(), ...(onEvent && { onEvent }) }, signal)
     : record(world, trial, onEvent, signal))
-  const played = orders ? orders.asPlayed(schedule, recording.endedAt) : schedule
+  const played = orders ? orders.asPlayed(schedule, recording) : schedule
   return tried(isReal ? withMeasuredApps(played, recording.events) : played, recording, own)
 }
 
