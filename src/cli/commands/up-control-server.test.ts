@@ -126,6 +126,19 @@ describe('the address of a cluster that is up', () => {
     expect(await (await refused).json()).toMatchObject({ step: 3, done: false })
   })
 
+  test('says that an order without an answer is not done where its machine is off', async () => {
+    await using bench = await opened([])
+    const at = { id: 'conductor/1', source: 'conductor', seq: 1, at: 1 } as const
+    const asked = async (step: number) => {
+      bench.server.observe({ ...at, kind: 'operator.answered', step, does: 'ask', outcome: 'unknown', detail: 'reset' })
+      return (await order(bench.server, '{"do":"ask-reboot","machine":"m1"}')).json()
+    }
+    bench.server.observe({ ...at, kind: 'machine.off', machine: 'm1', why: 'power-cut' })
+    expect(await asked(1)).toEqual({ step: 1, done: false, says: expect.stringMatching(/; m1 is off$/) })
+    bench.server.observe({ ...at, kind: 'machine.on', machine: 'm1' })
+    expect(await asked(2)).toMatchObject({ done: true })
+  })
+
   test('takes no order any more once the cluster goes down, and says so', async () => {
     await using bench = await opened([])
     bench.orders.close()

@@ -12,6 +12,7 @@ import { hasFleet, hasUpdates, type Topology } from '../../machine/topology.ts'
 import { describeEvent } from '../../reporting/event-words.ts'
 import { printableLine } from '../../reporting/printable.ts'
 import { parseOrder, ScheduleInvalid } from '../../schedule/codec.ts'
+import { namedBy } from '../../schedule/kinds.ts'
 import type { Step } from '../../schedule/schedule.ts'
 import { slipsIn } from '../../schedule/slips.ts'
 import { refusalOf } from '../../worlds/docker/http/browser-guard.ts'
@@ -47,6 +48,8 @@ export interface OrderReply {
   readonly says: string
 }
 
+type Outcome = OrderReply & { readonly isUnknown?: boolean }
+
 const NO_ANSWER = { outcome: 'unknown', detail: 'no answer' } as const
 
 const usageOf = (topology: Topology): string =>
@@ -62,9 +65,10 @@ const usageOf = (topology: Topology): string =>
 export class ControlServer implements AsyncDisposable {
   readonly #options: ControlServerOptions
   readonly #server: Server
-  readonly #outcomes = new Map<number, PromiseWithResolvers<OrderReply>>()
+  readonly #outcomes = new Map<number, PromiseWithResolvers<Outcome>>()
   /** The reboot groups of machines whose own configuration differs from the topology. */
   readonly #groups = new Map<MachineId, string | undefined>()
+  readonly #off = new Set<MachineId>()
 
   /** @throws UsageError where nothing can listen there */
   static async open(options: ControlServerOptions): Promise<ControlServer> {
@@ -92,9 +96,12 @@ export class ControlServer implements AsyncDisposable {
   /** Must get every event of the run: they tell the outcome of the steps that were ordered. */
   observe(event: Event): void {
     if (event.kind === 'machine.configured') this.#groups.set(event.machine, event.group)
+    else if (event.kind === 'machine.off') this.#off.add(event.machine)
+    else if (event.kind === 'machine.on') this.#off.delete(event.machine)
     else if (event.kind === 'operator.answered' || event.kind === 'step.skipped') {
       const done = event.kind === 'operator.answered' && event.outcome !== 'fail'
-      this.#outcomeOf(event.step).resolve({ step: event.step, done, says: describeEvent(event) })
+      const isUnknown = event.kind === 'operator.answered' && event.outcome === 'unknown'
+      this.#outcomeOf(event.step).resolve({ step: event.step, done, says: describeEvent(event), isUnknown })
     } else if (event.kind === 'step.witnessed' && event.what === 'begin') {
       this.#outcomeOf(event.step).resolve({
         step: event.step,
@@ -143,9 +150,14 @@ export class ControlServer implements AsyncDisposable {
       const ordered = parseOrder(JSON.parse((await bodyOf(asked)).toString()), topology)
       const slip = slipIn(ordered, this.#options)
       if (slip !== undefined) return refuse(reply, 400, slip)
+      const off = namedBy(ordered).filter((machine) => this.#off.has(machine))
       const step = orders.add(ordered)
-      if (step === undefined) refuse(reply, 409, 'the cluster is going down: it takes no more orders')
-      else sendJson(reply, 200, this.#withRemark(ordered, await this.#outcomeOf(step).promise))
+      if (step === undefined) return refuse(reply, 409, 'the cluster is going down: it takes no more orders')
+      const { isUnknown, ...outcome } = await this.#outcomeOf(step).promise
+      // a machine that was off all the while has not heard it
+      const deaf = off.find((machine) => isUnknown && this.#off.has(machine))
+      if (deaf === undefined) sendJson(reply, 200, this.#withRemark(ordered, outcome))
+      else sendJson(reply, 200, { step, done: false, says: `${outcome.says}; ${deaf} is off` })
     } catch (error) {
       if (!(error instanceof ScheduleInvalid || error instanceof SyntaxError || error instanceof RangeError))
         throw error
@@ -224,8 +236,8 @@ export class ControlServer implements AsyncDisposable {
     return number === undefined ? this.#unnoted(asked, send) : promise
   }
 
-  #outcomeOf(step: number): PromiseWithResolvers<OrderReply> {
-    const known = this.#outcomes.get(step) ?? Promise.withResolvers<OrderReply>()
+  #outcomeOf(step: number): PromiseWithResolvers<Outcome> {
+    const known = this.#outcomes.get(step) ?? Promise.withResolvers<Outcome>()
     this.#outcomes.set(step, known)
     return known
   }
