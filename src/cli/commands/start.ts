@@ -2,6 +2,7 @@
 // same hunt on a seeded bug, which must not, or the first would prove nothing.
 
 import { existsSync } from 'node:fs'
+import { relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { EXIT, type ExitCode } from '../exit.ts'
 import { keepTrialsYoung } from '../heap.ts'
@@ -35,7 +36,7 @@ export async function startCommand(options: { readonly seed?: number; readonly s
   print(paint.bold('The same hunt on a seeded bug: a machine that gives back whichever slot comes first'))
   const caught = await huntOnce(
     { ...budget, maxMs: Math.max(budget.maxMs, FIND_WITHIN_MS), platform: seeded },
-    { typed: SEEDED },
+    { typed: relative('.', seeded) },
   )
   if (caught.exit === EXIT.interrupted) return caught.exit
   if (caught.found !== 'found') {
