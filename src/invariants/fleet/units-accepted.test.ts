@@ -1,6 +1,7 @@
 // Who brings a unit that is in order is not refused.
 
 import { describe, expect, test } from '@jest/globals'
+import { jobKey } from '../../fleet/registry/keys.ts'
 import { about, breaks } from '../updates/update-story-fixture.ts'
 import { FleetStory, PLAIN, service } from './fleet-story-fixture.ts'
 
@@ -12,9 +13,12 @@ interface Asked {
 }
 
 /** Its only step brings this file. */
-function bringing({ unit = 'db@1.service', file = PLAIN }: Asked = {}): FleetStory {
+const bringing = ({ unit = 'db@1.service', file = PLAIN }: Asked = {}): FleetStory =>
+  doing({ do: 'start-unit', unit, file })
+
+function doing(what: object): FleetStory {
   const story = new FleetStory()
-  const step = { do: 'start-unit', machine: 'm0', unit, file, when: { at: 0 } } as const
+  const step = { ...what, machine: 'm0', when: { at: 0 } }
   story.setting = { ...story.setting, steps: [step] } as typeof story.setting
   return story
 }
@@ -28,21 +32,33 @@ const asked = ({ outcome = 'fail', detail = '400: no.', ...brings }: Asked): Fle
   answered(bringing(brings), outcome, detail)
 
 interface Way {
-  readonly outcome?: 'ok' | 'unknown'
+  readonly step?: object
+  readonly outcome?: 'ok' | 'fail' | 'unknown'
+  readonly detail?: string
   /** What happens just before the request. */
   readonly before?: (story: FleetStory) => unknown
   readonly waitMs?: number
 }
 
 /** Asked when the storm has lasted for a minute, with all machines up. */
-function calm({ outcome = 'unknown', before = () => {}, waitMs = 5 }: Way = {}): FleetStory {
-  const story = bringing()
+function calm({ step, outcome = 'unknown', detail = '503', before = () => {}, waitMs = 5 }: Way = {}): FleetStory {
+  const story = step ? doing(step) : bringing()
   for (const machine of ['m0', 'm1', 'm2']) story.tell(machine, { kind: 'boot.good', machine, boot: 1 })
   story.say('conductor', { kind: 'phase', phase: 'storm' })
   before(story.wait(60_000))
   story.say('conductor', { kind: 'step.applied', step: 1, does: 'start it' })
-  return answered(story.wait(waitMs), outcome, '503')
+  return answered(story.wait(waitMs), outcome, detail)
 }
+
+const failing = (detail: string, way: Way = {}): FleetStory => calm({ outcome: 'fail', detail, ...way })
+
+const DESTROY = { do: 'destroy-unit', unit: 'db.service' }
+const STOP = { do: 'stop-unit', unit: 'db.service' }
+const LIST = { do: 'list', what: 'units' }
+const SET = { do: 'set-metadata', key: 'disk', value: 'ssd' }
+
+const having = (unit: string) => (story: FleetStory) => story.create(unit, PLAIN, 'inactive').wait(1_000)
+const garbage = (unit: string) => (story: FleetStory) => story.txn([jobKey(unit, 'object'), '{'])
 
 describe('units-accepted', () => {
   test.each<[string, Asked]>([
@@ -64,7 +80,38 @@ describe('units-accepted', () => {
       /^The request to start it came to nothing at 01:00\.\d, though nothing was in its way: 503\.$/,
     ))
 
+  test.each<[string, string, Way]>([
+    ['a start', '500', {}],
+    ['a destruction', '502', { step: DESTROY }],
+    ['a list', '500', { step: LIST }],
+    ['a list', '404', { step: LIST }],
+    ['metadata', '500', { step: SET }],
+    ['metadata', '400', { step: SET }],
+    ['the destruction of a unit that is there', '404', { step: DESTROY, before: having('db.service') }],
+    ['the stop of a unit that is there', '409', { step: STOP, before: having('db.service') }],
+  ])('is violated by a machine that answers %s with %s, though nothing is in its way', (_, status, way) =>
+    breaks(failing(status, way), 'units-accepted', new RegExp(`(failed|was refused) at .* in its way: ${status}\\.$`)),
+  )
+
+  test('a record of another unit that cannot be read is no excuse', () => {
+    const story = failing('500', { before: garbage('stray.service') })
+    expect(about(story.judged(), 'units-accepted').kind).toBe('violated')
+  })
+
   test.each<[string, FleetStory]>([
+    ['sets metadata to half of a character', failing('400', { step: { ...SET, value: '\uD800' } })],
+    ['fails as another machine goes', failing('500', { before: (story) => story.off('m1') })],
+    ['fails at a record that cannot be read', failing('500', { step: STOP, before: garbage('db.service') })],
+    ['is for a list with such a record', failing('500', { step: LIST, before: garbage('db.service') })],
+    ['is about a unit that is not there', failing('404', { step: DESTROY })],
+    ['loads a template', failing('400', { step: { ...STOP, unit: 'db@.service' }, before: having('db@.service') })],
+    [
+      'brings a wrong file for a unit that is there',
+      failing('400', {
+        step: { do: 'start-unit', unit: 'db.service', file: service('Global=true', 'MachineID=m0') },
+        before: having('db.service'),
+      }),
+    ],
     ['comes to something', calm({ outcome: 'ok' })],
     ['takes its time', calm({ waitMs: 10_000 })],
     ['comes as another machine goes', calm({ before: (story) => story.off('m1') })],
