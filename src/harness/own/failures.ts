@@ -1,6 +1,6 @@
 // How it is told that a function of one's own is wrong, or has thrown.
 
-import { fieldOf, tagOf } from '../../runtime/shapes.ts'
+import { fieldOf, returnedWrong, type Shape, tagOf } from '../../runtime/shapes.ts'
 
 export const isAsync = (value: unknown): boolean => typeof value === 'function' && tagOf(value).startsWith('Async')
 
@@ -18,4 +18,14 @@ export function threw(error: unknown): string {
   const [what, ...lines] = (typeof stack === 'string' ? stack : String(error)).split(/\n +at /)
   const where = lines.find(isOwn) ?? lines[0]
   return `threw ${what}${where === undefined ? '' : `, at ${where}`}`
+}
+
+/** @throws TypeError where a piece or a rule has returned something else: the platform has crashed */
+export function returned(name: string, shape: Shape, value: unknown): unknown {
+  const found = shape(value)
+  if (found === undefined) return value
+  const what = `what ${name} returns`
+  const error = new TypeError(`${found.path === '' ? '' : `${what}: `}${returnedWrong(what, found)}`)
+  error.stack = `TypeError: ${error.message}` // it has returned, and the lines would be ours
+  throw error
 }

@@ -2,6 +2,7 @@
 
 import type { Platform } from '../../machine/platform.ts'
 import { reference } from '../../machine/reference.ts'
+import type { Program } from '../../runtime/operation.ts'
 import {
   fieldOf,
   fields,
@@ -11,9 +12,9 @@ import {
   isProgram,
   NUMBER,
   oneOf,
-  returnedWrong,
   type Shape,
 } from '../../runtime/shapes.ts'
+import { returned } from './failures.ts'
 
 const EXPECTED = 'a program: the piece is a generator, written with a star'
 const PROGRAM = is(EXPECTED, isProgram)
@@ -37,7 +38,23 @@ const PIECES = {
   answerFleetLock: PROGRAM,
 }
 
-const OF_FLEET = { engine: PROGRAM, agent: PROGRAM, answerApi: AWAITED }
+const OF_FLEET = {
+  openCache: fields({ run: FUNCTION }, '{ snapshot, subscribe, fresh, run }'),
+  openSession: fields({ run: FUNCTION }, '{ lease, validUntil, subscribe, run, leave }'),
+  engine: PROGRAM,
+  agent: PROGRAM,
+  answerApi: AWAITED,
+}
+
+const REPLY = fields({ status: NUMBER }, '{ status, body }')
+
+/** What the programs end with that answer a request. */
+const ANSWERS: Readonly<Record<string, Shape>> = {
+  answerFleetLock: REPLY,
+  answerApi: REPLY,
+  omaha: fields({ apps: is('a list', Array.isArray) }, '{ protocol, server, daystart, apps }'),
+  admin: REPLY,
+}
 
 /** The same platform, whose pieces throw where they return something else. The reference's are left as they are. */
 export function checkedPieces(platform: Platform): Platform {
@@ -52,7 +69,8 @@ function checkedAmong<Pieces extends object>(pieces: Pieces, known: Pieces, shap
     if (typeof piece !== 'function' || piece === fieldOf(known, name)) return []
     const apply = (_: unknown, __: unknown, given: unknown[]): unknown => {
       try {
-        return returned(name, shape, Reflect.apply(piece, pieces, given))
+        const made = resultOf(name, shape, Reflect.apply(piece, pieces, given))
+        return shape === SERVICE ? checkedService(made) : made
       } catch (error) {
         if (shape !== SERVICE) throw error
         return crashing(error)
@@ -73,13 +91,25 @@ function withPieces<Pieces extends object>(
   return { ...pieces, ...Object.fromEntries([...inherited.filter(([, piece]) => piece !== undefined), ...own]) }
 }
 
-function returned(name: string, shape: Shape, value: unknown): unknown {
-  const found = shape(value)
-  if (found === undefined) return value
-  const what = `what ${name} returns`
-  const error = new TypeError(`${found.path === '' ? '' : `${what}: `}${returnedWrong(what, found)}`)
-  error.stack = `TypeError: ${error.message}` // the piece has returned, and the lines would be ours
-  throw error
+function resultOf(name: string, shape: Shape, value: unknown): unknown {
+  returned(name, shape, value)
+  const answer = ANSWERS[name]
+  return answer && isAwaitable(value) ? answering(name, answer, value as Program<unknown>) : value
+}
+
+function* answering(name: string, shape: Shape, program: Program<unknown>): Program<unknown> {
+  return returned(name, shape, yield* program)
+}
+
+function checkedService(service: unknown): object {
+  const part =
+    (name: string) =>
+    (...given: unknown[]): unknown => {
+      const own = fieldOf(service, name)
+      returned('openUpdates', fields({ [name]: FUNCTION }), service) // one that no operator asks needs no admin
+      return resultOf(name, AWAITED, Reflect.apply(own as () => unknown, service, given))
+    }
+  return { omaha: part('omaha'), admin: part('admin') }
 }
 
 /** The update server is opened outside of any program, where nothing can crash: it does when it is asked. */

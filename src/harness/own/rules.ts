@@ -6,15 +6,16 @@ import { ENGINE_RULES, updateEngine as plainEngine } from '../../updates/engine/
 import { SERVER_RULES } from '../../updates/server/rules.ts'
 import { openUpdateService as plainService } from '../../updates/server/service.ts'
 import { isAsync } from './failures.ts'
+import { checkedRules } from './rule-results.ts'
 
 export const updateEngine: typeof plainEngine = (config, handle, rules) => {
   refuseWrongRules('updateEngine', updateEngine, rules, ENGINE_RULES)
-  return plainEngine(config, handle, rules)
+  return plainEngine(config, handle, rules && checkedRules(rules, ENGINE_RULES))
 }
 
 export const openUpdateService: typeof plainService = (config, rules) => {
   refuseWrongRules('openUpdateService', openUpdateService, rules, SERVER_RULES)
-  return plainService(config, rules)
+  return plainService(config, rules && checkedRules(rules, SERVER_RULES))
 }
 
 /**

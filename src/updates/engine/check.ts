@@ -99,7 +99,8 @@ function* judged(run: EngineRun, offer: Offer): Program<Judgement> {
   if (!rules.mayInstall(version, failed)) {
     // The fallback is told again: the server has not heard of it on this track, and would grant the release at every check.
     const report = { event: failedWith(ERROR_CODE.rollback, version), kept: true }
-    return { ...offered, why: 'the machine fell back from it before', report }
+    const why = failed.includes(version) ? 'the machine fell back from it before' : 'the rule mayInstall forbids it'
+    return { ...offered, why, report }
   }
   // A server that offers the installed version missed the report that it was installed. It offers no more once it has heard, so the
   // next engine must not find another update under way.

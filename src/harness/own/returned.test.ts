@@ -1,0 +1,95 @@
+// Rules and pieces of one's own that return something else than their types say.
+
+import { expect, test } from '@jest/globals'
+import * as seatrial from '../../index.ts'
+import { checkedRules } from './rule-results.ts'
+
+const { reference, ENGINE_RULES, SERVER_RULES } = seatrial
+
+const scheduleOf = (machines: object, ...steps: readonly object[]): seatrial.Schedule =>
+  seatrial.parseSchedule(
+    JSON.stringify({
+      ...{ seatrial: 'cluster', version: 1, times: 'quick', groups: { etcd: { machines: 3, ...machines } } },
+      steps: steps.map((step) => ({ when: { at: 0 }, ...step })),
+    }),
+  )
+
+const UPDATE = scheduleOf({ channel: 'alpha' }, { do: 'publish', version: '1.1.0', channel: 'alpha' })
+const LIST = scheduleOf({ units: {} }, { do: 'list', machine: 'etcd-1', what: 'units' })
+const REBOOT = scheduleOf({ strategy: 'fleetlock' }, { do: 'ask-reboot', machine: 'etcd-1' })
+
+const play = (pieces: object, schedule = UPDATE) =>
+  seatrial.runTrialNow(seatrial.simWorld, schedule, { ...reference, ...pieces })
+
+const engine = (rules: object): Partial<seatrial.Platform> => ({
+  updateEngine: (context, handle) =>
+    seatrial.updateEngine(seatrial.engineConfig(context), handle, { ...ENGINE_RULES, ...rules }),
+})
+const server = (rules: object): Partial<seatrial.Platform> => ({
+  openUpdates: (config) => seatrial.openUpdateService(config, { ...SERVER_RULES, ...rules }),
+})
+const service = (parts: object): Partial<seatrial.Platform> => ({
+  openUpdates: (config) => ({ ...reference.openUpdates(config), ...parts }),
+})
+const fleet = (parts: object) => ({ fleet: { ...reference.fleet, ...parts } })
+const deciding = (fields: object) =>
+  server({ decide: (asked: never) => ({ ...SERVER_RULES.decide(asked), ...fields }) })
+
+const nothing = (): void => {}
+
+function* silent(): seatrial.Program<void> {
+  yield* seatrial.now()
+}
+
+test.each<[string, object, seatrial.Schedule?]>([
+  ["what verdict returns is true, expected { kind: 'ok' } or", engine({ verdict: () => true })],
+  ['what verdict returns: its says is undefined', engine({ verdict: () => ({ kind: 'refused', reason: 'no' }) })],
+  ['what target returns is "B", expected one of "a", "b"', engine({ target: () => 'B' })],
+  ['what mayInstall returns is undefined, expected true or false', engine({ mayInstall: nothing })],
+  ['what mayInstall returns is a program', engine({ mayInstall: silent })],
+  ['what decide returns is undefined', server({ decide: nothing })],
+  ['what decide returns: its kind is "granted"', deciding({ kind: 'granted' })],
+  ['what decide returns: its instance is undefined', deciding({ instance: undefined })],
+  ['what decide returns: its package is "1.1.0"', deciding({ package: '1.1.0' })],
+  ['what checkedIn returns is undefined', server({ checkedIn: nothing })],
+  ['what registerEvent returns is undefined', server({ registerEvent: nothing })],
+  ['what rolloutAfter returns is a program', server({ rolloutAfter: silent })],
+  ['what omaha returns is undefined', service({ omaha: silent })],
+  ['what omaha returns is undefined, expected a program', service({ omaha: nothing })],
+  ['what admin returns is undefined', service({ admin: silent })],
+  ['what answerFleetLock returns is undefined', { answerFleetLock: silent }, REBOOT],
+  ['what answerApi returns is undefined', fleet({ answerApi: silent }), LIST],
+  ['what openCache returns is undefined', fleet({ openCache: nothing }), LIST],
+  ['what openSession returns is undefined', fleet({ openSession: nothing }), LIST],
+])('the platform has crashed: %s', (...[says, pieces, schedule]) => {
+  const { judgement } = play(pieces, schedule)
+  const verdict = judgement.invariants.find(({ id }) => id === 'no-crash')?.verdict
+  expect(verdict?.kind === 'violated' && verdict.violation.says).toContain(says)
+})
+
+test.each<[string, object]>([
+  ['anything that is true', engine({ mayInstall: () => 1 })],
+  ['nothing, where that is no', engine({ replaces: nothing })],
+  ['nothing, where the rollout goes on', server({ rolloutAfter: nothing })],
+  [
+    'what it keeps beside it',
+    engine({
+      allows: true,
+      mayInstall(this: { readonly allows: boolean }) {
+        return this.allows
+      },
+    }),
+  ],
+])('a rule may return %s', (_, pieces) => expect(play(pieces).judgement.verdict).toBe('holds'))
+
+test('a rule may return nothing for a release that the machine fell back from', () => {
+  const mayInstall = (version: string, failed: readonly string[]) => !failed.includes(version) || undefined
+  const rules = checkedRules({ ...ENGINE_RULES, mayInstall } as seatrial.EngineRules, ENGINE_RULES)
+  expect(rules.mayInstall('1.1.0', ['1.1.0'])).toBeUndefined()
+})
+
+test('a release that a rule forbids is not said to be one that the machine fell back from', () => {
+  const { recording } = play(engine({ mayInstall: () => false }))
+  const offered = recording.events.find((event) => event.kind === 'update.checked' && event.result === 'update')
+  expect(offered).toMatchObject({ why: 'the rule mayInstall forbids it' })
+})

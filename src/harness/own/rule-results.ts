@@ -1,0 +1,67 @@
+// Rules of one's own, held to what their callers need of them. Otherwise these would stumble in our source, or go on and record what
+// is not so.
+
+import { fieldOf, fields, is, isProgram, oneOf, type Shape, TEXT, wrong } from '../../runtime/shapes.ts'
+import type { EngineRules } from '../../updates/engine/config.ts'
+import type { ServerRules } from '../../updates/server/rules.ts'
+import { returned } from './failures.ts'
+
+/** Where any value means something. A generator's body would never run. */
+const called = (expected: string): Shape =>
+  is(`${expected}: a rule is written without a star`, (value) => !isProgram(value))
+
+const YES_OR_NO = called('true or false')
+
+const REFUSAL = fields(
+  { says: TEXT, code: is('an error code, such as 10', (code) => Number.isSafeInteger(code) && Number(code) >= 0) },
+  "{ kind: 'ok' } or { kind: 'refused', code, says }",
+)
+
+const INSTANCE = fields({ machine: TEXT, track: TEXT, version: TEXT, status: TEXT }, 'what is known of the machine')
+const ACTIVITY = fields({ kind: TEXT }, '{ kind, version } or undefined')
+const KNOWN = {
+  instance: INSTANCE,
+  activity: (value: unknown) => (value === undefined ? undefined : ACTIVITY(value)),
+}
+const REGISTERED = fields(KNOWN, "{ kind: 'registered', instance } or { kind: 'refused', why }")
+
+const DECISION = fields({ kind: oneOf('grant', 'again', 'no-update', 'denied'), instance: INSTANCE })
+const GRANT = fields({ package: fields({ version: TEXT }, 'a release of the catalogue') })
+const DENIAL = fields({ reason: TEXT })
+const BY_KIND = new Map<unknown, Shape>([
+  ['grant', GRANT],
+  ['again', GRANT],
+  ['denied', DENIAL],
+])
+
+type Check = (value: unknown, given: readonly unknown[]) => ReturnType<Shape>
+
+const RESULTS: Readonly<Record<Exclude<keyof EngineRules | keyof ServerRules, 'resumes'>, Check>> = {
+  verdict: (value) => (fieldOf(value, 'kind') === 'ok' ? undefined : REFUSAL(value)),
+  target: oneOf('a', 'b'),
+  // nothing is a no; of a release that was never tried it is rather a `return` that is missing
+  mayInstall: (value, [version, failed]) =>
+    value === undefined && !(failed as readonly unknown[]).includes(version)
+      ? wrong(value, 'true or false')
+      : YES_OR_NO(value),
+  replaces: YES_OR_NO,
+  decide: (value) => DECISION(value) ?? BY_KIND.get(fieldOf(value, 'kind'))?.(value),
+  checkedIn: (value) => (fieldOf(value, 'kind') === 'refused' ? undefined : REGISTERED(value)),
+  registerEvent: fields(KNOWN),
+  rolloutAfter: called("'goes-on', 'finished' or 'failed'"),
+}
+
+/** The same rules, which throw where they return something else. The reference's are left as they are. */
+export function checkedRules<Rules extends EngineRules | ServerRules>(rules: Rules, known: Rules): Rules {
+  if (rules === known) return rules
+  const all = Object.entries(known).map(([name, reference]) => {
+    const rule = fieldOf(rules, name)
+    if (typeof rule !== 'function' || rule === reference) return [name, rule]
+    const check = RESULTS[name as keyof typeof RESULTS]
+    return [
+      name,
+      (...given: unknown[]) => returned(name, (value) => check(value, given), Reflect.apply(rule, rules, given)),
+    ]
+  })
+  return Object.fromEntries(all) as Rules
+}
