@@ -88,10 +88,25 @@ test('a find is made no smaller than its schema allows', () => {
   expect(seatrial.parseSchedule(seatrial.formatSchedule(small)).steps).toHaveLength(1)
 })
 
-test('a schema may turn what is written into something else', () => {
-  const forMs = z.string().transform((seconds) => 1_000 * Number(seconds))
-  const schema = z.strictObject({ do: z.string(), machine: z.string(), forMs })
-  expect(withKind({ schema }, 'faults', { forMs: '2' }).steps).toMatchObject([{ forMs: 2_000 }])
+const lasting = (forMs: z.ZodType) => ({ schema: z.strictObject({ do: z.string(), machine: z.string(), forMs }) })
+const inMs = (seconds: unknown): number => 1_000 * Number(seconds)
+
+test('a schema may turn what is written into something else, which it reads as the same again', () => {
+  const schedule = withKind(lasting(z.union([z.int(), z.string().transform(inMs)])), 'faults', { forMs: '2' })
+  expect(schedule.steps).toMatchObject([{ forMs: 2_000 }])
+  expect(seatrial.parseSchedule(seatrial.formatSchedule(schedule))).toEqual(schedule)
+})
+
+test.each([
+  [z.string().transform(inMs), '2', /forMs: .*expected string/],
+  [z.int().transform(inMs), 2, /"forMs":2000\} becomes .*"forMs":2000000\}/],
+  [z.int().overwrite(inMs), 2, /"forMs":2000\} becomes/],
+  [z.any().transform((text: string) => inMs(text.trim())), '2', /it threw TypeError/],
+  [z.int().transform(BigInt), 2, /it threw TypeError: .*BigInt/],
+])('a step whose run could not be played again is refused when it is read: %#', (schema, forMs, says) => {
+  const read = () => withKind(lasting(schema), 'faults', { forMs })
+  expect(read).toThrow(/^steps\[0\]: the schema of the fault nap-\d+ must read its own result as the same again/)
+  expect(read).toThrow(says)
 })
 
 test.each([

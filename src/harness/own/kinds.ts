@@ -2,7 +2,7 @@
 // run yet that could be a harness fault: a slip ends the command or the test, and names the kind and its field.
 
 import fc from 'fast-check'
-import { z } from 'zod'
+import type { z } from 'zod'
 import type { Setting } from '../../machine/setting.ts'
 import type { Topology } from '../../machine/topology.ts'
 import { fieldOf, fields, is, listOf, optional, returnedWrong, type Shape, TEXT } from '../../runtime/shapes.ts'
@@ -45,14 +45,12 @@ class Checks {
   readonly #whose: string
   readonly #refusal: Refusal
   readonly #schema: z.ZodType
-  readonly #transforms: boolean
 
   constructor(own: OwnFault | OwnAction, sort: string, refusal: Refusal) {
     this.#own = own
     this.#whose = `the ${sort} ${own.do}`
     this.#refusal = refusal
     this.#schema = fieldOf(own, 'schema') as z.ZodType // addKinds has seen to that
-    this.#transforms = mayTransform(this.#schema)
   }
 
   /** The same kind, whose functions are checked. */
@@ -75,16 +73,32 @@ class Checks {
     const isThere = (id: string): boolean => topology.machines.some((machine) => machine.id === id)
     if (!namedBy(atOnce(step)).every(isThere)) return undefined // that is told, and a kind may rely on its machines
     // shrinking shortens a fault, and knows nothing of the least that its schema allows
-    const unfit = this.#transforms ? undefined : this.#unfit(step)
-    if (unfit !== undefined) return unfit
+    const lost = this.#notReadBack(step)
+    if (lost !== undefined)
+      return `the schema of ${this.#whose} must read its own result as the same again, since a run is kept with that: ${lost}`
     const why = fieldOf(this.#own, 'notApplicable') ? this.#ask('notApplicable', WHY_NOT, [step, topology]) : undefined
     if (why === undefined) this.#ask('words', TEXT, [step]) // now, while nothing has been started
     return why
   }
 
+  /** A schema may fill in or tidy up once; one that goes on changing a step would have a replay play another. */
+  #notReadBack(step: object): string | undefined {
+    try {
+      const stored = asStored(step)
+      const read = this.#schema.safeParse(JSON.parse(stored))
+      if (!read.success) return this.#unfit(step)
+      const once = asStored(read.data)
+      if (once === stored) return undefined
+      const again = this.#schema.safeParse(JSON.parse(once))
+      return again.success && asStored(again.data) === once ? undefined : `${stored} becomes ${once}`
+    } catch (error) {
+      return `it ${threw(error)}`
+    }
+  }
+
   /** What its schema says against the step, as a file would hold it. */
   #unfit(step: object): string | undefined {
-    const stored: unknown = JSON.parse(JSON.stringify({ ...step, when: undefined }))
+    const stored: unknown = JSON.parse(asStored(step))
     const { error } = this.#schema.safeParse(stored)
     const wrong = error && wrongField(this.#schema, stored, error)
     return wrong && [...(wrong.path.length > 0 ? [wrong.path.map(String).join('.')] : []), wrong.message].join(': ')
@@ -141,15 +155,7 @@ class Checks {
 
 const atOnce = (step: Operation): Step => ({ ...step, when: { at: 0 } })
 
-/** What such a schema has read it need not read again. Zod cannot describe what comes out of it. */
-function mayTransform(schema: z.ZodType): boolean {
-  try {
-    z.toJSONSchema(schema, { io: 'output' })
-    return false
-  } catch {
-    return true
-  }
-}
+const asStored = (step: unknown): string => JSON.stringify({ ...(step as object), when: undefined })
 
 type Around = (draw: () => fc.Value<unknown>) => fc.Value<unknown>
 
