@@ -103,9 +103,9 @@ test('a service that ends is told with the end of its log, and nothing is left',
 services:
   db: { image: "\${IMAGE}", entrypoint: [sleep, infinity], init: true }
   web: { image: "\${IMAGE}", entrypoint: [sh, -c, "echo no database; exit 3"], depends_on: [db] }`)
-  await expect(startServices(engine, file, { commandsIn })).rejects.toThrow(
-    /^web: ended with 3 \(.*compose.yaml, line 4\)\nno database$/,
-  )
+  const started = startServices(engine, file, { commandsIn })
+  await expect(started).rejects.toThrow(/^web: ended with 3 \(.*compose.yaml, line 4\)\nno database$/)
+  await expect(started).rejects.toHaveProperty('logs', { db: '', web: 'no database' })
   expect(await left(process.pid)).toBe(0)
 }, 60_000)
 
@@ -134,6 +134,7 @@ services:
     { service: 'fails', how: 'ended with 7', output: 'ready' },
   ])
   expect(await services.gone()).toEqual(['fails has ended', 'done has ended'])
+  expect([await services.restartsOf('again'), await services.restartsOf('fails')]).toEqual([1, 0])
 })
 
 test('so is one that ends soon after a new start; and that of the commands may not end at all', async () => {

@@ -35,7 +35,7 @@ export async function huntContainersCommand(
     throw new UsageError(`--lasts: is ${JSON.stringify(options.lasts)}, expected 1s or more, such as 15s`)
   }
   const tried = triedServices(options)
-  const project = await toldPlainly(undefined, () => projectOf(tried))
+  const { project, shell } = await toldPlainly(undefined, () => projectOf(tried))
   const seed = options.seed ?? Math.floor(Math.random() * 2 ** 31)
   const startedAt = new Date()
   const id = runId({ startedAt, world: 'docker', called: 'hunt-services' })
@@ -55,13 +55,17 @@ export async function huntContainersCommand(
         maxRuns: options.runs ?? MOST_RUNS,
         onRun: (run) => line.say(runWords(run)),
         onFind: ({ schedule }) => directory.keep(schedule),
+        onUnstarted: (error) => {
+          line.stop()
+          directory.tellOf(error)
+        },
         onFailure: (error) => warn(`${paint.yellow('not made smaller')} ${explain(error).text}`),
       })
     })
     line.stop()
     const trial = hunt.found?.trial ?? hunt.last
     if (trial === undefined) return EXIT.interrupted
-    const verdict = await conclude(trial, { ...tried, id, startedAt, seed, hunt, json }, directory)
+    const verdict = await conclude(trial, { ...tried, id, startedAt, shell, seed, hunt, json }, directory)
     return signal.aborted ? EXIT.interrupted : EXIT[verdict]
   } finally {
     line.stop()

@@ -1,16 +1,21 @@
 // `seatrial run --compose FILE [SCHEDULE]`: the services of a compose file on trial, once.
 
+import { dirname, resolve } from 'node:path'
 import type { Command } from 'commander'
 import { faultScheduleOf, parseFaultSchedule } from '../../containers/trial/codec.ts'
 import { runTrial } from '../../containers/trial/conductor.ts'
 import { replayableOf, type Verdict } from '../../containers/trial/result.ts'
 import type { FaultSchedule } from '../../containers/trial/schedule.ts'
+import { unstarted } from '../../containers/trial/unstarted.ts'
 import { faultWords } from '../../containers/trial/words.ts'
-import { type ContainerFlags, refuseStrangers } from '../containers/flags.ts'
+import { type ContainerFlags, refuseInReplay, refuseStrangers, type ReplayFlags } from '../containers/flags.ts'
 import { conclude } from '../containers/results.ts'
-import { ContainerDirectory } from '../containers/directory.ts'
+import { ContainerDirectory, mind } from '../containers/directory.ts'
+import { editIn, editNotPlayed } from '../containers/edited.ts'
 import { liveClock } from '../containers/live-clock.ts'
-import { openServices, projectOf, toldPlainly, triedServices } from '../containers/services.ts'
+import { otherShell, refuseWithoutItsServices } from '../containers/replayed.ts'
+import { openServices, ownVariables, projectOf, toldPlainly, triedServices } from '../containers/services.ts'
+import type { ReadProject } from '../containers/shell.ts'
 import { folderOfRun, inFolder } from '../containers/typed-in.ts'
 import { EXIT, type ExitCode } from '../exit.ts'
 import { Interrupt } from '../interrupt.ts'
@@ -36,7 +41,8 @@ export async function runContainersCommand(
 ): Promise<ExitCode> {
   refuseStrangers(command)
   const schedule = file === undefined ? faultScheduleOf(CALM) : await toldPlainly(file, () => scheduleIn(file))
-  return EXIT[await play(schedule, options)]
+  const tried = triedServices(options)
+  return EXIT[await play(schedule, await toldPlainly(undefined, () => projectOf(tried)), options)]
 }
 
 function scheduleIn(file: string): FaultSchedule {
@@ -45,24 +51,38 @@ function scheduleIn(file: string): FaultSchedule {
 }
 
 /** @param file the result of a run or a hunt on services */
-export async function replayContainers(file: string, options: RunContainersOptions): Promise<ExitCode> {
+export async function replayContainers(file: string, options: RunContainersOptions & ReplayFlags): Promise<ExitCode> {
+  refuseInReplay(options)
   const text = readText(file)
-  const { schedule, verdict, ...tried } = await toldPlainly(file, () => replayableOf(text))
-  const is = await play(schedule, { ...options, ...tried }, folderOfRun(file, text, tried))
+  const before = await toldPlainly(file, () => replayableOf(text))
+  const { schedule, verdict, compose, workload, profiles } = before
+  const typedIn = folderOfRun(file, text, before)
+  const read = await toldPlainly(undefined, () => inFolder(typedIn, () => projectOf(before, profiles)))
+  for (const line of otherShell(before, read.shell, ownVariables())) mind(line)
+  refuseWithoutItsServices(file, before, read.project)
+  const folder = dirname(file)
+  // one that is written there says where the edit is then
+  const isWrittenThere = options.out !== undefined && resolve(options.out) === resolve(folder)
+  if (!isWrittenThere && editIn(folder)) mind(editNotPlayed(folder, before, typedIn))
+  const is = await play(schedule, read, { ...options, compose, workload }, typedIn)
   const same = is === verdict ? `the same verdict as before (${is})` : `another verdict: was ${verdict}, is ${is}`
   if (options.json !== true) print(`${paint.dim('replay')}   ${same}`)
   return EXIT[is]
 }
 
 /** @param typedIn the folder in which the services are read and tried; what is written counts from this one */
-async function play(drawn: FaultSchedule, options: RunContainersOptions, typedIn = process.cwd()): Promise<Verdict> {
+async function play(
+  drawn: FaultSchedule,
+  { project, shell }: ReadProject,
+  options: RunContainersOptions,
+  typedIn = process.cwd(),
+): Promise<Verdict> {
   const schedule = options.seed === undefined ? drawn : { ...drawn, seed: options.seed }
   const tried = triedServices(options)
   const there = <T>(work: () => Promise<T>): Promise<T> => toldPlainly(undefined, () => inFolder(typedIn, work))
-  const project = await there(() => projectOf(tried))
   const startedAt = new Date()
   const id = runId({ startedAt, world: 'docker', called: schedule.name ?? 'services' })
-  using directory = new ContainerDirectory(options.out ?? `reports/runs/${id}`)
+  using directory = new ContainerDirectory(options.out ?? `reports/runs/${id}`, schedule)
   directory.keep(schedule)
   using interrupt = new Interrupt()
   const json = options.json === true
@@ -82,9 +102,14 @@ async function play(drawn: FaultSchedule, options: RunContainersOptions, typedIn
           if (fault) line.say(faultWords(fault))
         },
       })
-    })
+    }).catch(
+      unstarted(schedule, (error) => {
+        line.stop()
+        directory.tellOf(error)
+      }),
+    )
     line.stop()
-    return await conclude(trial, { ...tried, id, startedAt, typedIn, json }, directory)
+    return await conclude(trial, { ...tried, id, startedAt, typedIn, shell, json }, directory)
   } finally {
     line.stop()
   }

@@ -37,6 +37,17 @@ export function refuseStrangers(command: Command | undefined): void {
   }
 }
 
+export interface ReplayFlags {
+  readonly world?: string
+  readonly platform?: string
+}
+
+/** `--world docker` asks for what is done anyway. @throws UsageError */
+export function refuseInReplay({ world = 'docker', platform }: ReplayFlags): void {
+  const flag = world === 'docker' ? platform !== undefined && 'platform' : 'world'
+  if (flag) throw new UsageError(`--${flag} with a run of --compose: ${AS_THEY_ARE}`)
+}
+
 /** @throws UsageError */
 export function refuseWithoutCompose({ workload, lasts }: ContainerFlags): void {
   const [flag] = [workload === undefined ? [] : ['workload'], lasts === undefined ? [] : ['lasts']].flat()

@@ -5,6 +5,7 @@ import type { Trial } from '../../containers/trial/conductor.ts'
 import {
   type ContainerResult,
   formatContainerResult,
+  type FromShell,
   type HuntedContainers,
   type TriedServices,
   type Verdict,
@@ -23,16 +24,18 @@ export interface AboutRun extends TriedServices {
   readonly startedAt: Date
   /** The folder from which the paths count. Absent: this one. */
   readonly typedIn?: string
+  readonly shell?: FromShell
   readonly seed?: number
   readonly hunt?: ContainerHunt
   readonly json: boolean
 }
 
 export async function conclude(trial: Trial, about: AboutRun, directory: ContainerDirectory): Promise<Verdict> {
-  const { id, compose, workload, startedAt, typedIn = '.', seed = 0, hunt, json } = about
+  const { id, compose, workload, startedAt, typedIn = '.', shell, seed = 0, hunt, json } = about
   const result: ContainerResult = {
     ...{ seatrial: 'container-result', version: 1, id, compose, workload, trial, verdict: verdictOf(trial, hunt) },
     typedIn: wayTo(typedIn, directory.path),
+    ...shell,
     ...(hunt && { hunt: toldOf(hunt, seed) }),
     environment: { seatrial: version, node: process.version, startedAt: startedAt.toISOString() },
     wallMs: Date.now() - startedAt.getTime(),
@@ -44,10 +47,21 @@ export async function conclude(trial: Trial, about: AboutRun, directory: Contain
 }
 
 function toldOf(
-  { runs, ended, faults, refused, checked, unchecked, goals, gone, found }: ContainerHunt,
+  { runs, ended, faults, refused, checked, unchecked, goals, gone, restarted, found }: ContainerHunt,
   seed: number,
 ): HuntedContainers {
-  const told = { seed, runs, ended, faults, refused, checked, unchecked, goals, ...(gone && { gone }) }
+  const told = {
+    seed,
+    runs,
+    ended,
+    faults,
+    refused,
+    checked,
+    unchecked,
+    goals,
+    ...(gone && { gone }),
+    ...(restarted && { restarted }),
+  }
   if (!found) return told
   const { run, seen, of, from, runs: smaller } = found
   return { ...told, found: { run, seen, of, fromSteps: from.steps.length, runs: smaller } }

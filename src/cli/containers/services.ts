@@ -2,7 +2,7 @@
 
 import { randomBytes } from 'node:crypto'
 import { namesOfCopies, type Project } from '../../containers/compose/project.ts'
-import { ComposeInvalid, readProject } from '../../containers/compose/read.ts'
+import { ComposeInvalid } from '../../containers/compose/read.ts'
 import { CannotDo, type CommandRunner } from '../../containers/contract.ts'
 import { FaultScheduleInvalid } from '../../containers/trial/codec.ts'
 import { ScheduleMisfit } from '../../containers/trial/conductor.ts'
@@ -15,6 +15,7 @@ import { UsageError } from '../exit.ts'
 import { warn } from '../terminal.ts'
 import type { ContainerFlags } from './flags.ts'
 import { hostFiles } from './host-files.ts'
+import { readInShell, type ReadProject } from './shell.ts'
 
 const LOG_LINES = 200
 
@@ -36,12 +37,17 @@ export function placeOf(workload: string): { readonly service?: string; readonly
 
 /**
  * Reads what is to be tried, and finds mistakes that need no engine, so that nobody waits to hear of them.
+ * @param profiles in place of those that the shell names
  * @throws what `toldPlainly` puts in plain words
  */
-export async function projectOf({ compose, workload }: TriedServices): Promise<Project> {
+export async function projectOf(
+  { compose, workload }: TriedServices,
+  profiles?: readonly string[],
+): Promise<ReadProject> {
   const [first, ...others] = compose.map((path) => hostFiles.resolve('.', path))
   if (first === undefined) throw new UsageError('--compose: expected a file')
-  const project = readProject({ paths: [first, ...others], files: hostFiles, variables: ownVariables() })
+  const read = readInShell([first, ...others], ownVariables(), profiles)
+  const { project } = read
   for (const note of project.notes) warn(note)
   const { service, folder } = placeOf(workload)
   if (service === undefined) {
@@ -49,10 +55,10 @@ export async function projectOf({ compose, workload }: TriedServices): Promise<P
     await using commands = await HostCommands.open(folder, {})
     readTemplate(ofOneTemplate(await commands.list(), 0))
     for (const line of unusualVariables(portsOf(project.services))) warn(line)
-    return project
+    return read
   }
   const names = [...new Set(project.services.flatMap((each) => [each.name, ...namesOfCopies(each)]))]
-  if (names.includes(service)) return project
+  if (names.includes(service)) return read
   throw new UsageError(`--workload: no service is called ${service}, expected ${names.join(', ')}`)
 }
 
@@ -108,6 +114,7 @@ export async function openServices(
         runner,
         down: (signal) => services.down(signal),
         gone: () => services.gone(),
+        restartsOf: (name) => services.restartsOf(name),
         logOf: (name) => services.logOf(name, LOG_LINES),
         [Symbol.asyncDispose]: () => kept.disposeAsync(),
       }

@@ -1,5 +1,14 @@
 import { spawnSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, readFileSync, realpathSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  realpathSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -8,8 +17,11 @@ import { faultScheduleOf } from '../../containers/trial/codec.ts'
 import { runTrial } from '../../containers/trial/conductor.ts'
 import { shop } from '../../containers/trial/shop-fixture.ts'
 import { reportCommand } from '../commands/report.ts'
+import { replayContainers } from '../commands/run-containers.ts'
+import { UsageError } from '../exit.ts'
 import { ContainerDirectory } from './directory.ts'
 import { conclude } from './results.ts'
+import { projectOf } from './services.ts'
 
 let folder = ''
 const at = (path: string): string => join(folder, path)
@@ -102,5 +114,94 @@ describe('a replay of it', () => {
     project('other')
     expect(replay('other', '../shop/runs/1')).toContain('it has only of-other')
     expect(replay('shop/runs', '1')).toContain('it has only of-shop')
+  })
+})
+
+describe('a replay that would be another run', () => {
+  const shell = process.env
+  let said = ''
+  beforeEach(() => {
+    said = ''
+    process.env = { PATH: shell['PATH'] }
+    jest.spyOn(process.stderr, 'write').mockImplementation((text) => Boolean((said += String(text))))
+    change({ workload: 'a:/test' })
+    writeFileSync(at('taken'), '')
+    writeFileSync(
+      at('shop/compose.yaml'),
+      `services:
+        a: { image: 'w:\${TAG:-1}', environment: [TOKEN, DEBUG=1, 'MODE=\${MODE:-}'] } # not $HOME
+        b: { image: w }
+        c: { image: w, profiles: [full] }`,
+    )
+  })
+  afterEach(() => {
+    process.env = shell
+    jest.restoreAllMocks()
+  })
+  /** One that is not refused ends at its directory, before anything starts. */
+  const replay = (options = {}) => replayContainers(at(RESULT), { out: at('taken/run'), ...options })
+  const BEGINS = /taken.run: cannot be written/
+
+  test('is refused where it would leave a service out', async () => {
+    await expect(replay()).rejects.toThrow(UsageError)
+    await expect(replay()).rejects.toThrow(
+      /the run had the service c, which would not be started now.*COMPOSE_PROFILES/,
+    )
+    process.env['COMPOSE_PROFILES'] = 'full'
+    await expect(replay()).rejects.toThrow(BEGINS)
+  })
+
+  test('has the profiles of its run, whatever the shell says', async () => {
+    change({ profiles: ['full'] })
+    await expect(replay()).rejects.toThrow(BEGINS)
+    expect(said).toBe('')
+    process.env['COMPOSE_PROFILES'] = 'other'
+    await expect(replay()).rejects.toThrow(BEGINS)
+    expect(said).toContain('COMPOSE_PROFILES is passed over: a replay has the profiles of its run (full)')
+  })
+
+  test('knows the variables of the shell that made a difference, by their names alone', async () => {
+    Object.assign(process.env, { COMPOSE_PROFILES: 'full', TAG: '2', TOKEN: 'secret', DEBUG: '0', HOME: '/h' })
+    const { shell: kept } = await projectOf({ compose: [at('shop/compose.yaml')], workload: 'a:/test' })
+    expect(kept).toEqual({ profiles: ['full'], variables: ['TAG', 'TOKEN'] })
+    change(kept)
+    process.env = { TOKEN: 'another', MODE: 'fast' }
+    await expect(replay()).rejects.toThrow(BEGINS)
+    expect(said).toMatch(/set in the shell of the run, and not in this one: TAG\n/)
+    expect(said).toMatch(/set in this shell, and not taken from that of the run: MODE\n/)
+    expect(said).toMatch(/may have had other values, which are not kept: TOKEN\n/)
+  })
+
+  test('takes no other world and no platform', async () => {
+    change({ profiles: ['full'] })
+    await expect(replay({ world: 'sim' })).rejects.toThrow(/^--world with a run of --compose: .* as they are$/)
+    await expect(replay({ platform: 'nope.ts' })).rejects.toThrow(/^--platform with a run of --compose: /)
+    await expect(replay({ world: 'docker' })).rejects.toThrow(BEGINS)
+  })
+
+  const SCHEDULE = 'shop/runs/1/schedule.json'
+  const edit = () => writeFileSync(at(SCHEDULE), read(SCHEDULE).replace('700ms', '900ms'))
+
+  test('says that an edit of the schedule is not played, and how it is', async () => {
+    change({ profiles: ['full'] })
+    writeFileSync(at(SCHEDULE), JSON.stringify(JSON.parse(read(SCHEDULE))))
+    await expect(replay()).rejects.toThrow(BEGINS)
+    expect(said).toBe('')
+    edit()
+    await expect(replay()).rejects.toThrow(BEGINS)
+    expect(said).toMatch(
+      /schedule\.json: differs .* COMPOSE_PROFILES=full npx seatrial run --compose compose\.yaml --workload a:\/test runs.1.schedule\.json/,
+    )
+  })
+
+  test.each([
+    ['700ms', true],
+    ['900ms', false],
+  ])('and a run of %s that is written there keeps the edit, unless it plays it', (lasts, isKept) => {
+    edit()
+    const played = faultScheduleOf(JSON.parse(read(SCHEDULE).replace('900ms', lasts)))
+    using _directory = new ContainerDirectory(at('shop/runs/1'), played)
+    expect(existsSync(at('shop/runs/1/schedule.edited.json'))).toBe(isKept)
+    expect(said.includes('schedule.edited.json')).toBe(isKept)
   })
 })

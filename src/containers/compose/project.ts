@@ -5,6 +5,8 @@ export interface Project {
   readonly name: string
   /** Those that are to run: not the ones of other profiles. */
   readonly services: readonly Service[]
+  /** Those that were asked for. */
+  readonly profiles: readonly string[]
   readonly networks: readonly Network[]
   readonly volumes: readonly Volume[]
   /** What is done in another way than `docker compose` does it, or not at all: a line each, with its place and what it means. */

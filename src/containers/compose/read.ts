@@ -46,11 +46,14 @@ export function readProject({ paths, files, variables: given, profiles = [] }: R
   const reading = context(name, keep)
   noteUnreadFiles(paths, folder, reading)
   const root = new Field('', load(paths, folder, reading))
-  const wanted = [...profiles, ...(found['COMPOSE_PROFILES'] ?? '').split(',')].map((profile) => profile.trim())
-  const services = servicesOf(root, wanted.filter(Boolean), reading)
+  const wanted = [...profiles, ...(found['COMPOSE_PROFILES'] ?? '').split(',')]
+    .map((profile) => profile.trim())
+    .filter(Boolean)
+  const services = servicesOf(root, wanted, reading)
   return {
     name,
     services,
+    profiles: wanted,
     networks: networksOf(root, services, reading),
     volumes: volumesOf(root, services, reading),
     notes: [...notes],

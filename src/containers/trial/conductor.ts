@@ -8,6 +8,7 @@ import { type Clock, Workload } from '../workload/workload.ts'
 import { misfit } from './codec.ts'
 import type { TrialEvent } from './events.ts'
 import type { StartSubject, Subject } from './ports.ts'
+import { type Restarted, Restarts } from './restarts.ts'
 import type { FaultSchedule, FaultStep } from './schedule.ts'
 
 export interface Trial {
@@ -17,6 +18,8 @@ export interface Trial {
   readonly judgement: WorkloadJudgement
   /** Which services were not there in the end, in words. Absent: all were. */
   readonly gone?: readonly string[]
+  /** How often services have ended by themselves and were started again. Absent: none has. */
+  readonly restarted?: Restarted
   /** The end of what each service printed. */
   readonly logs: Readonly<Record<string, string>>
 }
@@ -57,10 +60,15 @@ export async function runTrial(schedule: FaultSchedule, options: TrialOptions): 
   try {
     await using subject = await start(signal)
     services = subject.services
-    const judgement = await conduct(schedule, subject, events, { clock: sinceNow(options.clock), signal, tell })
+    const restarts = new Restarts()
+    const countRestarts = (service: string) => restarts.take(subject, service)
+    const world = { clock: sinceNow(options.clock), signal, tell, countRestarts }
+    const judgement = await conduct(schedule, subject, events, world)
     trial = { schedule, services, events, judgement, logs: {} }
     const gone = (await subject.gone?.()) ?? []
-    trial = { ...trial, ...(gone.length > 0 && { gone }), logs: await logsOf(subject) }
+    for (const service of services) await countRestarts(service)
+    const restarted = restarts.all
+    trial = { ...trial, ...(gone.length > 0 && { gone }), ...(restarted && { restarted }), logs: await logsOf(subject) }
     return trial
   } catch (error) {
     const judgement = { ...judge(events.filter(isOfWorkload)), unready: `the harness failed (${reasonOf(error)})` }
@@ -75,8 +83,9 @@ async function conduct(
   schedule: FaultSchedule,
   subject: Subject,
   events: readonly TrialEvent[],
-  { clock, signal, tell }: Omit<World, 'listen'>,
+  world: Omit<World, 'listen'>,
 ): Promise<WorkloadJudgement> {
+  const { clock, signal, tell } = world
   const { services, runner, hands } = subject
   const problem = misfit(schedule, services)
   if (problem !== undefined) throw new ScheduleMisfit(problem)
@@ -86,7 +95,7 @@ async function conduct(
   signal.throwIfAborted()
   if (ready) {
     tell({ kind: 'phase', at: clock.now(), phase: 'storm' })
-    await using storm = new Storm(schedule, hands, { clock, signal, tell, listen: () => workload.listen() })
+    await using storm = new Storm(schedule, hands, { ...world, listen: () => workload.listen() })
     await workload.run(storm.over)
   }
   signal.throwIfAborted()
@@ -121,6 +130,7 @@ interface World {
   readonly tell: (event: TrialEvent) => void
   /** Reads what programs have asserted. */
   readonly listen: () => Promise<void>
+  readonly countRestarts: (service: string) => Promise<void>
 }
 
 /** The faults of a schedule, each at its time. What is in force when it is disposed of is mended at once. */
@@ -159,10 +169,12 @@ async function play({ atMs, fault }: FaultStep, step: number, hands: ContainerHa
     return tell({ kind: 'fault.refused', at: clock.now(), step, why: error.message, ...where })
   }
   tell({ kind: 'fault.started', at: clock.now(), step, seen: inForce.witness })
-  // a program that starts again may begin its file of assertions anew
+  // a program that starts again may begin its file of assertions anew, and the engine its count of restarts
+  const isStopped = fault.do === 'kill' || fault.do === 'restart'
   await Promise.all([
     clock.sleep(fault.forMs, signal),
-    (fault.do === 'kill' || fault.do === 'restart') && world.listen(),
+    isStopped && world.listen(),
+    isStopped && world.countRestarts(fault.service),
   ])
   tell({ kind: 'fault.ended', step, seen: await inForce.mend(), at: clock.now() })
 }

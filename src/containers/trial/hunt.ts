@@ -1,12 +1,15 @@
 // Draws schedules for given services and plays them one after the other, until one breaks a promise. That one is made small.
 
 import fc from 'fast-check'
+import type { ServiceFailed } from '../service-failed.ts'
 import { goalsOf, type WorkloadGoal } from '../workload/judge.ts'
 import { DRAWN, faultScheduleArbitrary } from './arbitrary.ts'
 import { brokenIn, faultsIn, runTrial, type Trial, type TrialOptions } from './conductor.ts'
+import { type Restarted, Restarts } from './restarts.ts'
 import type { FaultSchedule } from './schedule.ts'
 import { bugOf, makeSmaller, type Smaller } from './smaller.ts'
 import { TriedFaults } from './tried-faults.ts'
+import { unstarted } from './unstarted.ts'
 
 export interface HuntOptions extends Omit<TrialOptions, 'onEvent'> {
   readonly seed: number
@@ -20,6 +23,8 @@ export interface HuntOptions extends Omit<TrialOptions, 'onEvent'> {
   readonly onRun?: (run: HuntedRun) => void
   /** Told of the find, and of each that is smaller: whatever happens next, that much is known. */
   readonly onFind?: (trial: Trial) => void
+  /** Told why the services did not come up, which ends the hunt. */
+  readonly onUnstarted?: (error: ServiceFailed) => void
   /** Told why a find is made no smaller. */
   readonly onFailure?: (error: unknown) => void
 }
@@ -54,6 +59,8 @@ export interface ContainerHunt {
   readonly goals: readonly WorkloadGoal[]
   /** Which services were not there at the end of any of its runs, in words. Absent: all were. */
   readonly gone?: readonly string[]
+  /** In all of its runs together. */
+  readonly restarted?: Restarted
   readonly found?: Found
   /** The last run that was played to its end; undefined: none was. */
   readonly last?: Trial
@@ -72,14 +79,18 @@ export async function huntContainers(options: HuntOptions): Promise<ContainerHun
   const ends = { checked: 0, unchecked: 0 }
   let goals: readonly WorkloadGoal[] = []
   const gone = new Set<string>()
+  const restarts = new Restarts()
   let last: Trial | undefined
   const play = async (schedule: FaultSchedule, smaller?: true): Promise<Trial | undefined> => {
-    const trial = await unlessGivenUp(runTrial(schedule, options), signal)
+    const running = unlessGivenUp(runTrial(schedule, options), signal)
+    // a start that fails says nothing of whether a smaller schedule shows the find
+    const trial = await (smaller ? running : running.catch(unstarted(schedule, options.onUnstarted)))
     if (trial === undefined) return undefined
     runs++
     if (faultsIn(trial) > 0) ends[trial.judgement.unchecked === undefined ? 'checked' : 'unchecked']++
     tried.add(trial)
     for (const each of trial.gone ?? []) gone.add(each)
+    for (const [service, times] of Object.entries(trial.restarted ?? {})) restarts.add(service, times)
     goals = goalsOf([{ goals }, trial.judgement])
     onRun?.({ run: runs, trial, ...(smaller && { smaller }) })
     return trial
@@ -87,6 +98,7 @@ export async function huntContainers(options: HuntOptions): Promise<ContainerHun
   const ended = (how: ContainerHunt['ended'], found?: Found): ContainerHunt => ({
     ...{ runs, ms: clock.now() - began, ended: how, faults: tried.faults, refused: tried.refused, ...ends, goals },
     ...(gone.size > 0 && { gone: [...gone] }),
+    ...(restarts.all && { restarted: restarts.all }),
     ...(found && { found }),
     ...(last && { last }),
   })

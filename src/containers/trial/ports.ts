@@ -10,6 +10,8 @@ export interface Subject extends AsyncDisposable, Pick<RunningServices, 'down'> 
   readonly runner: CommandRunner
   /** Which are not there, whether that breaks a promise or not: `seed has ended`. */
   gone?(): Promise<readonly string[]>
+  /** How often its restart policy has started it, since it was last started by hand. */
+  restartsOf?(service: string): Promise<number>
   /** The end of what a service printed. */
   logOf(service: string): Promise<string>
 }

@@ -15,7 +15,14 @@ export interface TriedServices {
   readonly workload: string
 }
 
-export interface ContainerResult extends TriedServices {
+/** What the compose files were read with, besides themselves. Older results have none of it. */
+export interface FromShell {
+  readonly profiles: readonly string[]
+  /** The names of the shell's variables that made a difference. Never their values, which may be secrets. */
+  readonly variables: readonly string[]
+}
+
+export interface ContainerResult extends TriedServices, Partial<FromShell> {
   readonly seatrial: 'container-result'
   readonly version: 1
   readonly id: string
@@ -35,7 +42,7 @@ export interface ContainerResult extends TriedServices {
 export interface HuntedContainers
   extends
     Pick<ContainerHunt, 'runs' | 'ended' | 'faults' | 'refused'>,
-    Partial<Pick<ContainerHunt, 'checked' | 'unchecked' | 'gone'>> {
+    Partial<Pick<ContainerHunt, 'checked' | 'unchecked' | 'gone' | 'restarted'>> {
   readonly seed: number
   readonly goals: readonly WorkloadGoal[]
   readonly found?: {
@@ -81,16 +88,21 @@ export function formatContainerResult({ trial, ...head }: ContainerResult): stri
   return `{\n${[...fields, `  "events": [\n${lines.join(',\n')}\n  ]`].join(',\n')}\n}\n`
 }
 
-const again = z.looseObject({
+const again = z.object({
   seatrial: z.literal('container-result'),
   version: z.literal(1),
   compose: z.array(z.string()),
   workload: z.string(),
+  profiles: z.array(z.string()).exactOptional(),
+  variables: z.array(z.string()).exactOptional(),
+  services: z.array(z.string()).exactOptional(),
   verdict: z.enum(['holds', 'violated', 'undecided', 'harness-fault']),
   schedule: z.unknown(),
 })
 
-export interface Replayable extends TriedServices {
+export interface Replayable extends TriedServices, Partial<FromShell> {
+  /** Those that were on trial. */
+  readonly services?: readonly string[]
   readonly verdict: Verdict
   readonly schedule: FaultSchedule
 }
@@ -105,6 +117,6 @@ export function replayableOf(text: string): Replayable {
     const [issue] = parsed.error.issues
     throw new FaultScheduleInvalid(`${issue?.path.join('.') ?? 'top'}: ${issue?.message ?? 'not a result'}`)
   }
-  const { compose, workload, verdict, schedule } = parsed.data
-  return { compose, workload, verdict, schedule: faultScheduleOf(schedule) }
+  const { seatrial: _, version: __, schedule, ...rest } = parsed.data
+  return { ...rest, schedule: faultScheduleOf(schedule) }
 }

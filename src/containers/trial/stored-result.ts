@@ -20,6 +20,7 @@ const shown = z.looseObject({
     .looseObject({
       ...{ seed: number, runs: number, faults: z.record(text, number), refused: z.record(text, text), goals },
       gone: z.array(text).optional(),
+      restarted: z.record(text, number).optional(),
       found: z.looseObject({ run: number, seen: number, of: number, fromSteps: number, runs: number }).optional(),
     })
     .optional(),
@@ -33,6 +34,7 @@ const shown = z.looseObject({
     goals,
   }),
   gone: z.array(text).optional(),
+  restarted: z.record(text, number).optional(),
   logs: z.record(text, text),
   events: z.array(
     z.discriminatedUnion('kind', [
@@ -58,6 +60,10 @@ export function parseContainerResult(written: string): ContainerResult {
   const [issue] = shown.safeParse(raw).error?.issues ?? []
   if (issue) throw new FaultScheduleInvalid(`${issue.path.join('.')}: ${issue.message}`)
   // not what zod makes of it, which has the fields in another order
-  const { services, events, judgement, gone, logs, schedule: _, ...head } = raw as Written
-  return { ...head, trial: { schedule, services, events, judgement, ...(gone && { gone }), logs } }
+  const { services, events, judgement, gone, restarted, logs, schedule: _, ...head } = raw as Written
+  // in the order in which a run has them
+  return {
+    ...head,
+    trial: { schedule, services, events, judgement, logs, ...(gone && { gone }), ...(restarted && { restarted }) },
+  }
 }

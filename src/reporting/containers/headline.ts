@@ -65,3 +65,12 @@ export function againWords({ hunt, trial }: ContainerResult): string | undefined
   const small = runs === 0 ? '' : ` Made small${from} in ${count(runs, 'run')}.`
   return `${again} Found in run ${run} of the hunt.${small}`
 }
+
+/** A line for each service that has ended by itself: that breaks no promise, and nobody would know of it otherwise. */
+export function restartWords({ hunt, trial }: ContainerResult): readonly string[] {
+  const isOfHunt = hunt !== undefined && hunt.found === undefined
+  const within = isOfHunt ? ` in ${count(hunt.runs, 'run')}` : ''
+  return Object.entries((isOfHunt ? hunt : trial).restarted ?? {}).map(
+    ([service, times]) => `${service} ended by itself and was restarted ${count(times, 'time')}${within}`,
+  )
+}

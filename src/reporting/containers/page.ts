@@ -11,7 +11,7 @@ import { type Child, el } from '../html/element.ts'
 import { table, word } from '../html/judgement.ts'
 import { printable, shortened } from '../printable.ts'
 import { clock, count, spell } from '../time-words.ts'
-import { againWords, containerHeadline } from './headline.ts'
+import { againWords, containerHeadline, restartWords } from './headline.ts'
 import { pictureOf } from './picture.ts'
 import { type Row, storyOf } from './story.ts'
 import { shownRows } from './summary.ts'
@@ -37,6 +37,7 @@ function page(result: ContainerResult): VNode {
       {},
       el('span', { class: `badge ${verdict}` }, VERDICT_WORDS[verdict]),
       el('h1', {}, containerHeadline(result)),
+      ...restartWords(result).map((words) => el('p', {}, el('strong', {}, `${words}.`))),
       el('div', { class: 'muted mono' }, id),
       again === undefined ? null : el('p', {}, again),
       section('See it again', el('div', { class: 'panel replay' }, el('pre', {}, replay))),

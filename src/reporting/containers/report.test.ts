@@ -1,4 +1,5 @@
 import { expect, test } from '@jest/globals'
+import { ServiceFailed } from '../../containers/service-failed.ts'
 import { faultScheduleOf } from '../../containers/trial/codec.ts'
 import { runTrial, type Trial } from '../../containers/trial/conductor.ts'
 import { huntContainers } from '../../containers/trial/hunt.ts'
@@ -109,7 +110,7 @@ test('what services and commands print is text and nothing else', async () => {
 test('a stored result has all that a replay takes', async () => {
   const result = await resultOf([cut])
   expect(replayableOf(formatContainerResult(result))).toEqual({
-    ...{ compose: ['compose.yaml'], workload: 'test:/test', verdict: 'violated' },
+    ...{ compose: ['compose.yaml'], workload: 'test:/test', verdict: 'violated', services: ['a', 'b', 'c'] },
     schedule: result.trial.schedule,
   })
 })
@@ -131,4 +132,59 @@ test('what holds while a service is gone says so, of a hunt whichever run it was
   expect(containerHeadline(stored)).toBe('2 promises hold, through 0 faults; c has ended.')
   const { found: _, ...told } = hunt
   expect(containerHeadline({ ...result, hunt: { ...told, seed: 1 } })).toMatch(/2 runs .*; c has ended\.$/)
+})
+
+test('a service that has ended by itself is named beside the verdict, also where a kill has begun its count anew', async () => {
+  const world = shop()
+  const start: StartSubject = async (signal) => {
+    const subject = await world.start(signal)
+    let restarts = 2
+    const begin: typeof subject.hands.begin = async (fault) => {
+      const inForce = await subject.hands.begin(fault)
+      const mend = () => {
+        if (fault.do === 'kill' && fault.service === 'c') restarts = 1
+        return inForce.mend()
+      }
+      return { ...inForce, mend }
+    }
+    return { ...subject, hands: { ...subject.hands, begin }, restartsOf: async (name) => (name === 'c' ? restarts : 0) }
+  }
+  const options = { start, clock: world.clock, signal: new AbortController().signal }
+  const steps = [
+    { at: '1s', do: 'hang', service: 'c', for: '1s' },
+    { at: '3s', do: 'kill', service: 'c', for: '1s' },
+    { at: '3s', do: 'kill', service: 'a', for: '1s' },
+  ]
+  const schedule = faultScheduleOf({ seatrial: 'container-schedule', version: 1, steps })
+  const trial = await world.clock.through(runTrial(schedule, options))
+  expect([verdictOf(trial), trial.restarted]).toEqual(['holds', { c: 3 }])
+  const stored = parseContainerResult(formatContainerResult({ ...(await resultOf([])), trial }))
+  const words = 'c ended by itself and was restarted 3 times'
+  expect(containerSummary(stored, { colour: false }).split('\n')[1]).toBe(`! ${words}`)
+  expect(containerPage(stored)).toContain(words)
+  const { found: _, ...hunt } = await world.clock.through(
+    huntContainers({ ...options, spared: ['c'], seed: 1, lastsMs: 1_000, budgetMs: 600_000, maxRuns: 2 }),
+  )
+  expect(containerSummary({ ...stored, hunt: { ...hunt, seed: 1 } }, { colour: false })).toContain(
+    '! c ended by itself and was restarted 4 times in 2 runs\n',
+  )
+})
+
+test('services that do not come up leave a result, with what they printed', async () => {
+  const { clock } = shop()
+  const logs = { app: "Cannot find module 'pg'\nat main", db: 'ready' }
+  const failed = new ServiceFailed('app', 'ended with 1\nat main').with(logs)
+  const told: unknown[] = []
+  const { ended, last } = await clock.through(
+    huntContainers({
+      ...{ start: () => Promise.reject(failed), clock, signal: new AbortController().signal },
+      ...{ seed: 1, lastsMs: 1_000, budgetMs: 600_000, maxRuns: 2, onUnstarted: (error) => void told.push(error) },
+    }),
+  )
+  expect([ended, told, last?.logs]).toEqual(['unready', [failed], logs])
+  const result = { ...(await resultOf([])), trial: last!, verdict: verdictOf(last!) }
+  const stored = parseContainerResult(formatContainerResult(result))
+  expect(containerHeadline(stored)).toBe('The trial says nothing about the services: app: ended with 1.')
+  expect(containerPage(stored)).toContain('Cannot find module')
+  expect(containerPage(stored)).not.toMatch(/NaN|Infinity/)
 })

@@ -5,7 +5,7 @@ import type { ContainerResult } from '../../containers/trial/result.ts'
 import { VERDICT_SIGNS, VERDICT_WORDS } from '../headline.ts'
 import { printableLine, shortened } from '../printable.ts'
 import { clock, count, spell } from '../time-words.ts'
-import { againWords, containerHeadline } from './headline.ts'
+import { againWords, containerHeadline, restartWords } from './headline.ts'
 import { type Row, storyOf } from './story.ts'
 
 type Colours = ReturnType<typeof createColors>
@@ -34,6 +34,7 @@ export function containerSummary(result: ContainerResult, { colour }: { readonly
   const blocks = [
     [
       `${colours.bold(sign)}  ${colours.bold(printableLine(containerHeadline(result)))}`,
+      ...restartWords(result).map((words) => colours.yellow(`! ${printableLine(words)}`)),
       colours.dim(printableLine(what.join(' · '))),
     ],
     again === undefined ? [] : [again],

@@ -4,13 +4,14 @@ import { setTimeout as pause } from 'node:timers/promises'
 import type Dockerode from 'dockerode'
 import { markOfServer } from '../../../containers/compose/roles.ts'
 import type { Down } from '../../../containers/contract.ts'
+import { ServiceFailed } from '../../../containers/service-failed.ts'
 import { oneLine } from '../engine/errors.ts'
 import { linesOf } from '../machines/container.ts'
 import { TAR_END, tarEntries } from '../updates/tar-file.ts'
 import { HealthProbe } from './health-probe.ts'
+import { bothEnds } from './log-ends.ts'
 import { EMPTY_SDK_FILES } from './sdk-file.ts'
 import { endOf, hasEnded, howItEnded, type Inspected, unhealthy } from './service-end.ts'
-import { ServiceFailed } from './service-failed.ts'
 import { containerOptions, type Copy, endpoint, type HostPorts, networkName, type Run } from './services-options.ts'
 import { freePort, takenPort } from './services-ports.ts'
 
@@ -21,6 +22,8 @@ const STAYS_MS = 500
 /** One that the engine starts again and again has so long to stay, and one that is not healthy in the end to become so. */
 const GIVE_UP_MS = 60_000
 const LOG_LINES = 20
+/** Of one that does not come up all is kept, unless it prints without end. */
+const MOST_LINES = 10_000
 
 type State = 'runs' | 'done'
 
@@ -155,6 +158,11 @@ export class ServiceContainer {
     }
   }
 
+  /** By its restart policy, since it was last started by hand. */
+  async restarts(): Promise<number> {
+    return (await this.container.inspect()).RestartCount
+  }
+
   async runs(): Promise<boolean> {
     return !hasEnded((await this.container.inspect()).State)
   }
@@ -173,6 +181,11 @@ export class ServiceContainer {
     const written = await this.container.logs({ stdout: true, stderr: true, tail: lines })
     // without a terminal both streams come in frames
     return config.Tty ? written.toString('utf8').trimEnd() : linesOf(written).join('\n')
+  }
+
+  /** Empty where it has no container, or the engine keeps no log of it. */
+  wholeLog(): Promise<string> {
+    return this.log(MOST_LINES).catch(() => '')
   }
 
   async #create(): Promise<void> {
@@ -239,7 +252,7 @@ export class ServiceContainer {
   }
 
   async #withLog(why: string): Promise<ServiceFailed> {
-    const log = await this.log(LOG_LINES).catch(() => '')
+    const log = bothEnds(await this.wholeLog())
     return this.#failure(log === '' ? `${why}, and has printed nothing` : why, log)
   }
 

@@ -7,7 +7,7 @@ import type { Engine } from '../engine/find-engine.ts'
 import { findCredentials, registryOf } from '../images/credentials.ts'
 import { abortable, finish, isPresent, pull } from '../images/registry.ts'
 import { buildContext } from './build-context.ts'
-import { ServiceFailed } from './service-failed.ts'
+import { ServiceFailed } from '../../../containers/service-failed.ts'
 
 type Say = (line: string) => void
 

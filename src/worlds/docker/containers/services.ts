@@ -5,6 +5,7 @@ import type Dockerode from 'dockerode'
 import type { Project } from '../../../containers/compose/project.ts'
 import { isAwaitedJob, isOptional } from '../../../containers/compose/roles.ts'
 import type { CommandRunner, RunningServices } from '../../../containers/contract.ts'
+import { ServiceFailed } from '../../../containers/service-failed.ts'
 import { jobLabel } from '../cleanup/jobs.ts'
 import { RUN_LABEL, runLabels } from '../cleanup/run-labels.ts'
 import { sweepLeftovers, sweepRun } from '../cleanup/sweep-runs.ts'
@@ -13,7 +14,6 @@ import { LOOPBACK, portHostOf } from '../engine/port-host.ts'
 import { allOf } from '../provisioning/pods.ts'
 import { ServiceContainer } from './service-container.ts'
 import { hearingServices } from './sdk-file.ts'
-import { ServiceFailed } from './service-failed.ts'
 import { withSignal } from '../images/registry.ts'
 import { ensureServiceImages } from './services-images.ts'
 import { createNetworks } from './services-networks.ts'
@@ -46,6 +46,8 @@ export interface Services extends RunningServices {
   hearing(commands: CommandRunner): CommandRunner
   /** Which do not run or were left out, in words; but for jobs that others have waited for. */
   gone(): Promise<readonly string[]>
+  /** How often its restart policy has started it, since it was last started by hand. */
+  restartsOf(service: string): Promise<number>
 }
 
 /** What trials have in common: images, and networks, which go when it is disposed of. */
@@ -100,10 +102,14 @@ export async function prepareServices(
         starts += 1
         const id = `${runId}-${starts}`
         const started: Run = { ...run, runId: id, labels: { ...labels, [RUN_LABEL]: id } }
+        const all = project.services.flatMap((service) =>
+          copiesOf(service).map((copy) => new ServiceContainer(docker, started, copy, images.get(service.name) ?? '')),
+        )
         try {
-          const services = await startAll(docker, started, images, { ...options, tell }, signal)
+          const services = await startAll(docker, started, all, { ...options, tell }, signal)
           return { ...services, [Symbol.asyncDispose]: () => remove(id) }
         } catch (error) {
+          if (error instanceof ServiceFailed) error.with(await logsOf(all))
           await remove(id)
           throw error
         }
@@ -129,14 +135,11 @@ function onceEach(note: ServicesOptions['onNote']): Tell {
 async function startAll(
   docker: Dockerode,
   run: Run,
-  images: ReadonlyMap<string, string>,
+  all: readonly ServiceContainer[],
   { commandsIn, tell, signal: outer }: ServicesOptions & { readonly tell: Tell },
   inner?: AbortSignal,
 ): Promise<Omit<Services, typeof Symbol.asyncDispose>> {
   const { services, volumes } = run.project
-  const all = services.flatMap((service) =>
-    copiesOf(service).map((copy) => new ServiceContainer(docker, run, copy, images.get(service.name) ?? '')),
-  )
   const failed = new AbortController()
   const signal = AbortSignal.any([failed.signal, ...[outer, inner].filter((each) => each !== undefined)])
   await allOf(volumes.map((volume) => docker.createVolume(volumeOptions(run, volume))))
@@ -190,6 +193,7 @@ async function startAll(
         ...ended.map(({ copy }) => `${copy.name} has ended`),
       ]
     },
+    restartsOf: (name) => find(name).restarts(),
     logOf: (name, lines) => find(name).log(lines),
     commandsIn: (name, folder) => {
       const { container } = find(name)
@@ -202,6 +206,10 @@ async function startAll(
     hearing: (commands) => hearingServices(commands, containers),
   }
 }
+
+/** Of all: why one has failed may be in the log of another. */
+const logsOf = async (all: readonly ServiceContainer[]): Promise<Readonly<Record<string, string>>> =>
+  Object.fromEntries(await Promise.all(all.map(async (each) => [each.copy.name, await each.wholeLog()] as const)))
 
 async function those<T>(all: readonly T[], isSo: (each: T) => Promise<boolean>): Promise<readonly T[]> {
   const answers = await Promise.all(all.map(isSo))

@@ -2,9 +2,9 @@
 
 import type { Service } from '../../../containers/compose/project.ts'
 import { isOptional } from '../../../containers/compose/roles.ts'
+import { ServiceFailed } from '../../../containers/service-failed.ts'
 import { allOf } from '../provisioning/pods.ts'
 import type { ServiceContainer } from './service-container.ts'
-import { ServiceFailed } from './service-failed.ts'
 
 interface Listeners {
   /** Aborts the signal, so that after a failure nobody waits any longer. */
