@@ -93,6 +93,9 @@ describe('units-accepted', () => {
     breaks(failing(status, way), 'units-accepted', new RegExp(`(failed|was refused) at .* in its way: ${status}\\.$`)),
   )
 
+  test('is violated by a machine that never answers, though nothing is in its way', () =>
+    breaks(calm({ detail: 'timed out', waitMs: 10_000 }), 'units-accepted', /came to nothing at .*: timed out\.$/))
+
   test('a record of another unit that cannot be read is no excuse', () => {
     const story = failing('500', { before: garbage('stray.service') })
     expect(about(story.judged(), 'units-accepted').kind).toBe('violated')

@@ -58,13 +58,17 @@ const CALLS = 4
 
 const joinsOf = timelinesOf('fleet.joined', toldBy)
 
-/** The requests that were answered sooner than any call could fail for want of time, while nothing was out of order. */
+/** An operator waits for longer than the API's own calls may take: a slow store is no reason to say nothing. */
+const isUnanswered = ({ outcome, detail }: Answered): boolean => outcome === 'unknown' && !FAILED.test(detail)
+
+/** The requests that were answered sooner than any call could fail for want of time, or never, while nothing was out of order. */
 function* undisturbed(view: View): Generator<Request> {
   const { callTimeoutMs } = view.tuning
   const applied = appliedOf(view)
   for (const answered of eventsOf(view, 'operator.answered')) {
     const [machines, askedAt] = [askedIn(view, answered.step), applied.get(answered.step)?.at]
-    if (machines.length === 0 || askedAt === undefined || answered.at - askedAt >= callTimeoutMs) continue
+    if (machines.length === 0 || askedAt === undefined) continue
+    if (answered.at - askedAt >= callTimeoutMs && !isUnanswered(answered)) continue
     const from = askedAt - CALLS * callTimeoutMs
     const isThere = (machine: MachineId): boolean =>
       joinsOf(view, machine).lastBefore(from) !== undefined && !sharesId(view, machine) // its twin may have its place
