@@ -5,7 +5,7 @@ import { basename, dirname, join } from 'node:path'
 import { printableLine } from '../../reporting/printable.ts'
 import { editIn, SCHEDULE } from '../edited-schedule.ts'
 import type { ExitCode } from '../exit.ts'
-import { RECORD, runAt, startsAs } from '../run-files.ts'
+import { inRun, RECORD, runAt, startsAs } from '../run-files.ts'
 import { ownPromises } from '../own-promises.ts'
 import { compare, editNotPlayed, uncompared, whyNotAgain } from '../replayed.ts'
 import { statOf } from '../read-text.ts'
@@ -24,8 +24,9 @@ export async function replayCommand(given: string, options: ReplayOptions): Prom
   const path = RECORD.has(basename(given)) ? given : runAt(given)
   const isDirectory = statOf(path)?.isDirectory() === true
   const stored = isDirectory ? join(path, 'result.json') : path
-  if (startsAs(stored, 'container-result')) {
-    return (await import('./run-containers.ts')).replayContainers(stored, options)
+  const ofRun = inRun(given, 'result.json')
+  if (startsAs(ofRun, 'container-result')) {
+    return (await import('./run-containers.ts')).replayContainers(ofRun, options)
   }
   const schedule = isDirectory ? join(path, SCHEDULE) : path
   const isOfRun = basename(path) === SCHEDULE

@@ -16,6 +16,7 @@ import { afterEach, beforeEach, describe, expect, jest, test } from '@jest/globa
 import { faultScheduleOf } from '../../containers/trial/codec.ts'
 import { runTrial } from '../../containers/trial/conductor.ts'
 import { shop } from '../../containers/trial/shop-fixture.ts'
+import { replayCommand } from '../commands/replay.ts'
 import { reportCommand } from '../commands/report.ts'
 import { replayContainers } from '../commands/run-containers.ts'
 import { UsageError } from '../exit.ts'
@@ -141,6 +142,11 @@ describe('a replay that would be another run', () => {
   /** One that is not refused ends at its directory, before anything starts. */
   const replay = (options = {}) => replayContainers(at(RESULT), { out: at('taken/run'), ...options })
   const BEGINS = /taken.run: cannot be written/
+
+  test('takes any file of the run for it', async () => {
+    const schedule = at(RESULT.replace('result.json', 'schedule.json'))
+    await expect(replayCommand(schedule, { world: 'sim' })).rejects.toThrow('--world')
+  })
 
   test('is refused where it would leave a service out', async () => {
     await expect(replay()).rejects.toThrow(UsageError)
