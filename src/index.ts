@@ -4,6 +4,12 @@
 
 export type { Action, Answered } from './actions/action.ts'
 export type { Applied, Fault, Observation } from './faults/fault.ts'
+export type { ApiReply, ApiRequest } from './fleet/api/message.ts'
+export type { FleetParts } from './fleet/daemon.ts'
+export { ENGINE_RULES as FLEET_ENGINE_RULES, type EngineRules as FleetEngineRules } from './fleet/engine/rules.ts'
+export type { FleetPieces } from './fleet/fleetd.ts'
+export type { Decision as Placement } from './fleet/placement/decision.ts'
+export type { Snapshot } from './fleet/snapshot.ts'
 export { type OwnPromises, violatedBy } from './harness/judge.ts'
 export type { HuntOutcome } from './harness/hunt.ts'
 export type { HuntTally } from './harness/hunt-tally.ts'
@@ -28,7 +34,7 @@ export {
   startMember,
   thaw,
 } from './harness/own/operations.ts'
-export { openUpdateService, updateEngine } from './harness/own/rules.ts'
+export { fleetEngine, openUpdateService, updateEngine } from './harness/own/rules.ts'
 export { parseSchedule } from './harness/own/schedules.ts'
 export type { Tried } from './harness/trial.ts'
 export type { Event, EventOf, Fact, LockFact, MachineFact, RolloutFact, UpdateFact } from './history/event.ts'
@@ -49,6 +55,7 @@ export {
   releaseUntilSure,
   untilOpen,
 } from './locksmith/daemon.ts'
+export type { FleetLockReply, FleetLockRequest } from './locksmith/fleetlock/protocol.ts'
 export { attempt, type Attempt, recorded } from './locksmith/lock.ts'
 export { acquired, decode, encode, released, resized, type Semaphore, semaphoreKey } from './locksmith/semaphore.ts'
 export type { FleetLockProgram, MachineContext, Platform, RealPrograms, RunningOs } from './machine/platform.ts'
@@ -90,6 +97,8 @@ export {
 export { type NextBoot, nextBoot, type SlotTable } from './updates/boot/slots.ts'
 export type { EngineHandle, EngineHandle as EngineDesk } from './updates/engine/handle.ts'
 export { ENGINE_RULES, type EngineConfig, type EngineRules } from './updates/engine/engine.ts'
+export type { PayloadVerdict } from './updates/engine/payload-verdict.ts'
+export type { Decision, Question } from './updates/rollout/decision.ts'
 export type { OmahaServiceConfig } from './updates/server/omaha-service.ts'
 export { SERVER_RULES, type ServerRules } from './updates/server/rules.ts'
 export type { UpdateService } from './updates/server/service.ts'

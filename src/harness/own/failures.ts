@@ -21,7 +21,7 @@ export function threw(error: unknown): string {
 }
 
 /** @throws TypeError where a piece or a rule has returned something else: the platform has crashed */
-export function returned(name: string, shape: Shape, value: unknown): unknown {
+export function returned<Value>(name: string, shape: Shape, value: Value): Value {
   const found = shape(value)
   if (found === undefined) return value
   const what = `what ${name} returns`

@@ -4,7 +4,7 @@ import { expect, test } from '@jest/globals'
 import * as seatrial from '../../index.ts'
 import { checkedRules } from './rule-results.ts'
 
-const { reference, ENGINE_RULES, SERVER_RULES } = seatrial
+const { reference, ENGINE_RULES, FLEET_ENGINE_RULES, SERVER_RULES } = seatrial
 
 const scheduleOf = (machines: object, ...steps: readonly object[]): seatrial.Schedule =>
   seatrial.parseSchedule(
@@ -35,6 +35,9 @@ const fleet = (parts: object) => ({ fleet: { ...reference.fleet, ...parts } })
 const deciding = (fields: object) =>
   server({ decide: (asked: never) => ({ ...SERVER_RULES.decide(asked), ...fields }) })
 
+const placing = (planner: () => unknown) =>
+  fleet({ engine: (parts: never) => seatrial.fleetEngine(parts, { ...FLEET_ENGINE_RULES, planner: planner as never }) })
+
 const nothing = (): void => {}
 
 function* silent(): seatrial.Program<void> {
@@ -42,6 +45,8 @@ function* silent(): seatrial.Program<void> {
 }
 
 test.each<[string, object, seatrial.Schedule?]>([
+  ['what planner returns is undefined', placing(nothing), LIST],
+  ['what decide returns is undefined, expected { commands, waiting }', placing(() => ({ decide: nothing })), LIST],
   ["what verdict returns is true, expected { kind: 'ok' } or", engine({ verdict: () => true })],
   ['what verdict returns: its says is undefined', engine({ verdict: () => ({ kind: 'refused', reason: 'no' }) })],
   ['what target returns is "B", expected one of "a", "b"', engine({ target: () => 'B' })],
@@ -92,4 +97,20 @@ test('a release that a rule forbids is not said to be one that the machine fell 
   const { recording } = play(engine({ mayInstall: () => false }))
   const offered = recording.events.find((event) => event.kind === 'update.checked' && event.result === 'update')
   expect(offered).toMatchObject({ why: 'the rule mayInstall forbids it' })
+})
+
+test('a planner of its own decides where units go, and is judged by it', () => {
+  const file = '[Service]\nExecStart=/bin/sleep infinity\n[X-Fleet]\nConflicts=*.service\n'
+  const starts = ['a', 'b'].map((name) => ({ do: 'start-unit', machine: 'etcd-1', unit: `${name}.service`, file }))
+  const schedule = scheduleOf({ units: {} }, ...starts)
+  const allOnOne = () => {
+    const planner = FLEET_ENGINE_RULES.planner()
+    const decide = (snapshot: seatrial.Snapshot): seatrial.Placement => {
+      const { commands, waiting } = planner.decide(snapshot)
+      return { waiting, commands: commands.map((each) => ({ ...each, machine: 'etcd-1' })) }
+    }
+    return { decide }
+  }
+  const verdicts = [FLEET_ENGINE_RULES.planner, allOnOne].map((each) => play(placing(each), schedule).judgement.verdict)
+  expect(verdicts).toEqual(['holds', 'violated'])
 })

@@ -1,7 +1,8 @@
 // Rules of one's own, held to what their callers need of them. Otherwise these would stumble in our source, or go on and record what
 // is not so.
 
-import { fieldOf, fields, is, isProgram, oneOf, type Shape, TEXT, wrong } from '../../runtime/shapes.ts'
+import type { Planner } from '../../fleet/placement/planner.ts'
+import { fieldOf, fields, is, listOf, isProgram, oneOf, type Shape, TEXT, wrong } from '../../runtime/shapes.ts'
 import type { EngineRules } from '../../updates/engine/config.ts'
 import type { ServerRules } from '../../updates/server/rules.ts'
 import { returned } from './failures.ts'
@@ -64,4 +65,19 @@ export function checkedRules<Rules extends EngineRules | ServerRules>(rules: Rul
     ]
   })
   return Object.fromEntries(all) as Rules
+}
+
+const PLANNER = is('{ decide(snapshot) }', (value) => typeof fieldOf(value, 'decide') === 'function')
+const PLACEMENT = fields(
+  {
+    commands: listOf(fields({ kind: oneOf('schedule', 'unschedule'), unit: TEXT, machine: TEXT, why: TEXT })),
+    waiting: listOf(TEXT),
+  },
+  '{ commands, waiting }',
+)
+
+/** The same for what decides where fleet's units go. */
+export function checkedPlanner(planner: Pick<Planner, 'decide'>): Pick<Planner, 'decide'> {
+  returned('planner', PLANNER, planner)
+  return { decide: (snapshot) => returned('decide', PLACEMENT, planner.decide(snapshot)) }
 }

@@ -1,12 +1,14 @@
 // The pieces that take rules, as the package hands them out: beside a misspelt rule the reference's own would be followed.
 
+import { fleetEngine as plainFleetEngine } from '../../fleet/engine/engine.ts'
+import { ENGINE_RULES as FLEET_ENGINE_RULES } from '../../fleet/engine/rules.ts'
 import { closestName } from '../../runtime/meant.ts'
 import { fieldOf, wrong } from '../../runtime/shapes.ts'
 import { ENGINE_RULES, updateEngine as plainEngine } from '../../updates/engine/engine.ts'
 import { SERVER_RULES } from '../../updates/server/rules.ts'
 import { openUpdateService as plainService } from '../../updates/server/service.ts'
 import { isAsync } from './failures.ts'
-import { checkedRules } from './rule-results.ts'
+import { checkedPlanner, checkedRules } from './rule-results.ts'
 
 export const updateEngine: typeof plainEngine = (config, handle, rules) => {
   refuseWrongRules('updateEngine', updateEngine, rules, ENGINE_RULES)
@@ -16,6 +18,11 @@ export const updateEngine: typeof plainEngine = (config, handle, rules) => {
 export const openUpdateService: typeof plainService = (config, rules) => {
   refuseWrongRules('openUpdateService', openUpdateService, rules, SERVER_RULES)
   return plainService(config, rules && checkedRules(rules, SERVER_RULES))
+}
+
+export const fleetEngine: typeof plainFleetEngine = (parts, rules) => {
+  refuseWrongRules('fleetEngine', fleetEngine, rules, FLEET_ENGINE_RULES)
+  return plainFleetEngine(parts, rules && { ...rules, planner: () => checkedPlanner(rules.planner()) })
 }
 
 /**
