@@ -19,11 +19,60 @@ interface Known {
 }
 
 /**
- * Leaves out hunts of which another one looked at the same schedules, and as many or more.
+ * Leaves out hunts of which another one is known to have looked at the same schedules, and as many or more.
  * @returns the others in an order of their own, and what they cover together
  * @throws HuntsOverlap
  */
 export function joinShares<T extends WithHunt>(hunts: readonly T[]): Counted<T> {
+  // what was joined before does not tell of what: it is taken to have those of its seeds
+  const joined = new Set(hunts.filter(({ hunt }) => hunt.ended === undefined).flatMap(keysIn))
+  const timed = hunts.filter((hunted) => hasGaps(hunted.hunt) && !keysIn(hunted).some((key) => joined.has(key)))
+  const keys = new Set(timed.flatMap(keysIn))
+  const isReplaced = (hunted: T): boolean => isGivenUp(hunted.hunt) && keysIn(hunted).some((key) => keys.has(key))
+  const others = eachSplitOnce(hunts.filter((hunted) => !timed.includes(hunted) && !isReplaced(hunted)))
+  const beside: T[] = []
+  for (const hunted of timed.toSorted(byExtent)) {
+    if (!isWithin(hunted, others) && !beside.some((other) => isSame(hunted, other))) beside.push(hunted)
+  }
+  return {
+    counted: [...others.counted, ...beside].toSorted(byPlace),
+    shares: [...others.shares, ...beside.flatMap(({ hunt }) => hunt.shares ?? [])],
+  }
+}
+
+/** Undefined: it is a shard, or several hunts. */
+const pieceOf = ({ shares: [share, ...more] = [] }: HuntSummary): HuntShare | undefined =>
+  share?.of === 1 && more.length === 0 ? share : undefined
+
+const isGivenUp = (hunt: HuntSummary): boolean => pieceOf(hunt)?.done.length === 0
+
+/** Time stops each thread in a batch of its own, and each worker of a campaign in a share: its number of runs does not tell which. */
+function hasGaps(hunt: HuntSummary): boolean {
+  const piece = pieceOf(hunt)
+  return hunt.ended === 'time' && piece?.done.length === 1 && piece.runs === undefined
+}
+
+const keysIn = ({ hunt }: WithHunt): readonly string[] => (hunt.shares ?? []).map(keyOf)
+
+const isAlike = (one: WithHunt, other: WithHunt): boolean => keysIn(one).join() === keysIn(other).join()
+
+/** Other schedules would not last the same to the millisecond. */
+const isSame = (one: WithHunt, other: WithHunt): boolean =>
+  one.hunt.runs === other.hunt.runs && one.hunt.virtualMs === other.hunt.virtualMs && isAlike(one, other)
+
+/** Whether these have every schedule that a hunt with gaps may have come to. */
+function isWithin<T extends WithHunt>(timed: T, { counted, shares }: Counted<T>): boolean {
+  const { asked = Infinity, shares: its = [] } = timed.hunt
+  const splits = shares.flatMap((share) =>
+    its.map(rowOf).includes(rowOf(share)) ? (measure(share, counted) ?? []) : [],
+  )
+  return (
+    splits.some(({ isWhole, reach }) => isWhole && reach >= asked) ||
+    counted.some((other) => isSame(timed, other) || (isAlike(timed, other) && other.hunt.ended === 'whole'))
+  )
+}
+
+function eachSplitOnce<T extends WithHunt>(hunts: readonly T[]): Counted<T> {
   const { counted, shares } = eachOnce(hunts)
   const splits = shares.flatMap((share) => measure(share, counted) ?? [])
   const within = new Set(
@@ -68,7 +117,9 @@ const rowOf = ({ seed, options }: HuntShare): string => JSON.stringify([seed, op
 export const overlapsIn = (shares: readonly HuntShare[]): readonly string[] =>
   [...Map.groupBy(shares, rowOf).values()].flatMap((alike) => {
     const ways = alike.map(({ of }) => of).toSorted((a, b) => a - b)
-    const each = ways.map((of) => (of === 1 ? 'in one piece' : `in ${of} shards`)).join(' and ')
+    const pieces = ways.filter((of) => of === 1).length
+    const inOne = pieces > 1 ? `in one piece ${pieces} times` : 'in one piece'
+    const each = [...new Set(ways)].map((of) => (of === 1 ? inOne : `in ${of} shards`)).join(' and ')
     return ways.length > 1
       ? [`seed ${alike[0]?.seed} was hunted ${each}: schedules that these have in common count more than once`]
       : []
