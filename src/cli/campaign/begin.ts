@@ -43,7 +43,9 @@ export async function begin(keys: Keys, wanted: Wanted): Promise<Campaign> {
   const there = await keys.read()
   if (!there) return begin(keys, wanted) // it has just ended
   const differs = difference(code, there.code)
-  if (differs !== undefined) throw new UsageError(`there is a campaign "${name}" already: ${differs}`)
+  if (differs !== undefined) {
+    throw new UsageError(`there is a campaign "${name}" already: ${differs}, or another --campaign`)
+  }
   const others = optionsThatDiffer(hasSeed ? hunt : { ...hunt, seed: there.hunt.seed }, there.hunt)
   if (others.length > 0) {
     const listed = others.join(', ')

@@ -51,8 +51,8 @@ withRedis('a campaign', () => {
       },
     })
     const lead = new Lead(connection, 'stub', campaign)
-    await lead.take(stays)
     await new Keys(connection, 'stub').begin(campaign)
+    await lead.take(stays)
     await lead.fill()
     await lead.fill() // as after a death in the middle of it
     const leaves = new AbortController()

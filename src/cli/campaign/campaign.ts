@@ -5,6 +5,7 @@ import type { Queue } from 'bullmq'
 import type { HuntJob } from '../hunting/thread.ts'
 import type { Fingerprint } from './fingerprint.ts'
 import type { Connection } from './queue.ts'
+import { isRefusal } from './reasons.ts'
 
 /** All keys begin with it, so that other users of the server are not met. */
 const PREFIX = 'seatrial'
@@ -16,11 +17,19 @@ export const KEPT_MS = 7 * 86_400_000
 
 const EXPIRING = new Set(['stalled-check', 'limiter'])
 
+/** Gives the key a command if it has a text, in one step. Its arguments: that text, the command, and what follows the key there. */
+const IF_IT_HAS = `
+local text = redis.call('GET', KEYS[1])
+if text and string.find(text, ARGV[1], 1, true) then redis.call(ARGV[2], KEYS[1], unpack(ARGV, 3)) end`
+
 export interface Campaign {
   /** Of this very campaign: a later one may have its name. */
   readonly id: string
-  /** Its platform is a file, which each worker brings: this is where it lies for whoever leads the campaign. */
-  readonly hunt: Omit<HuntJob, 'maxMs'>
+  /**
+   * Its platform is a file, which each worker brings: this is where it lies for whoever leads the campaign. It has a number of
+   * schedules also where nobody has named one, by which a share knows that the time has cut it short.
+   */
+  readonly hunt: Omit<HuntJob, 'maxMs'> & { readonly maxRuns: number }
   readonly shares: number
   readonly code: Fingerprint
   /** After so long without a word from its worker a share is given to another one. */
@@ -44,6 +53,9 @@ export const queueOf = (name: string, { id }: Campaign): readonly [string, { rea
 ]
 
 type Queued = Pick<Queue, 'keys' | 'toKey'>
+
+const keysOfShares = (queue: Queued, shares: number): readonly string[] =>
+  Array.from({ length: shares }, (_, index) => queue.toKey(shareId(index + 1)))
 
 /** What is on the server of the campaigns of one name, of which there is one at a time. */
 export class Keys {
@@ -70,7 +82,21 @@ export class Keys {
   }
 
   async change(campaign: Campaign): Promise<void> {
-    await this.#redis.set(this.#own, JSON.stringify(campaign), 'PX', KEPT_MS, 'XX')
+    await this.#ifStill(campaign, 'SET', JSON.stringify(campaign), 'PX', KEPT_MS)
+  }
+
+  /** A later campaign may have the name by now, and is left alone. */
+  async #ifStill({ id }: Campaign, command: string, ...rest: readonly (string | number)[]): Promise<void> {
+    await this.#redis.eval(IF_IT_HAS, 1, this.#own, `"id":${JSON.stringify(id)}`, command, ...rest)
+  }
+
+  async #remove(campaign: Campaign): Promise<void> {
+    await this.#ifStill(campaign, 'DEL').catch(async (error: unknown) => {
+      if (!isRefusal(error)) throw error
+      // a user who may run no scripts can begin a campaign, and has to take it back
+      await this.#redis.watch(this.#own)
+      await ((await this.has(campaign)) ? this.#redis.multi().del(this.#own).exec() : this.#redis.unwatch())
+    })
   }
 
   /** Those that BullMQ itself lets expire, within seconds, are left alone. */
@@ -81,15 +107,17 @@ export class Keys {
   /** Puts off the day on which it is forgotten. @param shares also of so many shares, each of which is a key */
   async keep(queue: Queued, shares = 0): Promise<void> {
     const pipeline = this.#redis.pipeline()
-    const each = Array.from({ length: shares }, (_, index) => queue.toKey(shareId(index + 1)))
-    for (const key of [this.#own, ...this.#lasting(queue), ...each]) pipeline.pexpire(key, KEPT_MS)
+    for (const key of [this.#own, ...this.#lasting(queue), ...keysOfShares(queue, shares)])
+      pipeline.pexpire(key, KEPT_MS)
     await pipeline.exec()
   }
 
   /** Only whoever leads it does so. */
-  async forget(queue: Queue): Promise<void> {
-    await this.#redis.del(this.#own)
+  async forget(queue: Queue, campaign: Campaign): Promise<void> {
+    await this.#remove(campaign)
     await queue.obliterate({ force: true })
+    // BullMQ finds shares by the lists that they are in, which a worker may have swept
+    await this.#redis.del(...keysOfShares(queue, campaign.shares))
   }
 
   /** Removes what a worker left on the server that was still there after the end. */

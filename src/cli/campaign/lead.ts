@@ -65,13 +65,19 @@ export class Lead {
 
   /**
    * Waits until nobody else leads, for as long as it takes to know.
-   * @throws UsageError where somebody does
+   * @throws UsageError where somebody does, or has to the end
    */
   async take(signal: AbortSignal): Promise<void> {
     const giveUpAt = performance.now() + SILENCE_MS + LOOK_MS
     while ((await this.#redis.set(this.#post, this.#me, 'PX', SILENCE_MS, 'NX')) === null) {
       if (performance.now() > giveUpAt) throw new UsageError('somebody leads this campaign already; expected --join')
       await pause(LOOK_MS, undefined, { signal }).catch(() => signal.throwIfAborted())
+    }
+    if (!(await this.#keys.has(this.#campaign))) {
+      await this.forget() // to open its queue has left a key
+      throw new UsageError(
+        'somebody has led this campaign to its end meanwhile, or removed it; expected --join, or another --campaign',
+      )
     }
     await this.#joined.open()
   }
@@ -139,10 +145,11 @@ export class Lead {
     return { end: 'interrupted', lost: [`what was left when the campaign could not be led on (${this.#failure})`] }
   }
 
-  /** Takes the campaign away from the server. */
+  /** Takes the campaign away from the server. It leaves last, or one who waits to lead would fill what is being emptied. */
   async forget(): Promise<void> {
     await this.#joined.forget()
-    await this.#keys.forget(this.#queue)
+    await this.#keys.forget(this.#queue, this.#campaign)
+    await this.leave()
   }
 
   /**
@@ -150,10 +157,11 @@ export class Lead {
    * @param isNew whether the campaign was begun just now, and so would only be in the way of the next one
    */
   async withdraw(isNew: boolean): Promise<void> {
+    if (isNew) {
+      await this.forget().catch(() => {})
+      await this.#keys.sweep(this.#queue, this.#campaign).catch(() => {})
+    }
     await this.leave().catch(() => {})
-    if (!isNew) return
-    await this.forget().catch(() => {})
-    await this.#keys.sweep(this.#queue, this.#campaign).catch(() => {})
   }
 
   /** Why it is over, if it is. */

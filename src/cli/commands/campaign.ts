@@ -67,7 +67,8 @@ async function leadCampaign(job: HuntJob, options: LeadOptions): Promise<ExitCod
   using directory = openDirectory(out, about)
   await using connection = await open(options, signal)
   const keys = new Keys(connection, name)
-  const { maxMs: _, ...hunt } = job
+  const { maxMs: _, maxRuns = MOST_RUNS, ...drawn } = job
+  const hunt = { ...drawn, maxRuns }
   const isNew = (await keys.read()) === undefined
   const campaign = await begin(keys, { ...options, name, hunt, code })
   if (!json) for (const line of [...options.heading, ...headingOf(campaign, options)]) print(line)
@@ -96,12 +97,11 @@ async function leadCampaign(job: HuntJob, options: LeadOptions): Promise<ExitCod
     const unfit = worker?.unfit()
     if (failure !== undefined && !unfit) throw new QueueUnavailable(at(options, failure))
     await worker?.giveUp()
-    await lead.leave()
     await lead.forget() // there is nothing to go on from, and it would be in the way of the next one
     throw unfit ?? new QueueUnavailable(['no share of the campaign was judged', ...lead.lost.slice(0, 1)].join(': '))
   }
   const id = runId(about)
-  const asked = hunted.hunt.ended === 'time' && job.maxRuns !== MOST_RUNS ? job.maxRuns : undefined
+  const asked = hunted.hunt.ended === 'time' ? job.maxRuns : undefined
   const { result, written } = await writeHunt(directory, {
     hunt: { ...hunted.hunt, ...(asked !== undefined && { asked }) },
     runs: hunted.runs.map((run) => ({ ...run, id })),
@@ -118,9 +118,9 @@ async function leadCampaign(job: HuntJob, options: LeadOptions): Promise<ExitCod
     return result.judgement.verdict === 'violated' ? EXIT.violated : EXIT['harness-fault']
   }
   await worker?.stop() // only now: the server may be away
-  await lead.leave()
-  if (!signal.aborted && !written.lost.has('result.json')) await lead.forget()
-  else if (!json) print(goesOn())
+  const isOver = !signal.aborted && !written.lost.has('result.json')
+  await (isOver ? lead.forget() : lead.leave())
+  if (!isOver && !json) print(goesOn())
   return signal.aborted ? EXIT.interrupted : exitOf(result.judgement.verdict)
 }
 

@@ -121,7 +121,7 @@ export async function huntCommand(options: HuntCommandOptions, command?: Command
     platform: around?.platform ?? options.platform,
     around: around?.schedules,
     seed,
-    maxRuns: options.runs ?? MOST_RUNS,
+    maxRuns: options.runs,
     maxMs: secondsOf(options) * 1000,
     quiet: quietOf(options, given),
     shard: options.shard,

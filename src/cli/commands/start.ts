@@ -7,7 +7,6 @@ import { fileURLToPath } from 'node:url'
 import { EXIT, type ExitCode } from '../exit.ts'
 import { keepTrialsYoung } from '../heap.ts'
 import { paint, print } from '../terminal.ts'
-import { MOST_RUNS } from '../hunting/drive.ts'
 import { huntOnce } from './hunt.ts'
 
 /** Unlike a hunt's: everybody's first run is the same. */
@@ -21,7 +20,7 @@ const SEEDED = 'platforms/seeded-bugs/unlock-by-stranger.ts'
 export async function startCommand(options: { readonly seed?: number; readonly seconds: number }): Promise<ExitCode> {
   keepTrialsYoung()
   const seed = options.seed ?? SEED
-  const budget = { seed, maxRuns: MOST_RUNS, maxMs: options.seconds * 1000, pace: 'mixed' } as const
+  const budget = { seed, maxMs: options.seconds * 1000, pace: 'mixed' } as const
 
   print(paint.bold('The reference implementation: update lock, reboots, faults'))
   const held = await huntOnce(budget, {})

@@ -39,7 +39,7 @@ test('a unit that does not run leaves it undecided, however many schedules held 
   const unitFiles = [unit('a.service', '/usr/bin/app'), unit('b.service', '/bin/false')]
   const job: HuntJob = { ...JOB, maxRuns: 8, fleet: 'always', unitFiles }
   const [idle, excused] = [await hunted(job, 1), await hunted({ ...job, needNotRun: ['b.service'] }, 1)]
-  expect(idle.tally.undecided).toBeLessThan(job.maxRuns)
+  expect(idle.tally.undecided).toBeLessThan(8)
   expect(idle).toMatchObject({
     eventful: { schedule: { name: 'without-faults' }, judgement: { verdict: 'undecided' } },
   })

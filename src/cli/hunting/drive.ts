@@ -58,13 +58,14 @@ export class HuntThreads implements AsyncDisposable {
     }: HuntThreadsOptions,
   ) {
     this.#interrupt = interrupt
-    this.#shared = Shared.upTo(job.maxRuns, job.shard)
+    const { maxRuns = MOST_RUNS } = job
+    this.#shared = Shared.upTo(maxRuns, job.shard)
     this.#maxMs = job.maxMs
     this.#every = job.every
     this.#news = new News(job.quiet ?? 'never')
     this.#catch = new Catch(this.#news, job.invariant)
     this.#line = progress('hunting', quiet)
-    const count = Math.max(1, Math.min(workers, Math.ceil(job.maxRuns / BATCH / (job.shard?.of ?? 1))))
+    const count = Math.max(1, Math.min(workers, Math.ceil(maxRuns / BATCH / (job.shard?.of ?? 1))))
     this.#seen = new Progress(count, this.#news)
     this.#hands = Array.from({ length: count }, (_, index) => this.#hire(job, index))
     this.signal.addEventListener('abort', () => {

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join, relative } from 'node:path'
 import { afterAll, expect, test } from '@jest/globals'
 import { joinHunts } from '../../reporting/hunted.ts'
-import { HuntThreads } from './drive.ts'
+import { HuntThreads, MOST_RUNS } from './drive.ts'
 import { huntedOf } from './hunted.ts'
 import type { HuntJob } from './thread.ts'
 
@@ -40,10 +40,15 @@ test('a platform is known by the files that it loads, however its path is typed'
 })
 
 test('a shard whose time was up before its --runs lacks its end, also the only one; a hunt by itself is whole', async () => {
-  const short = { maxRuns: 5000, maxMs: 0 }
+  const short = { maxRuns: MOST_RUNS, maxMs: 0 }
   const [shard, alone] = [await hunted({ ...short, shard: { index: 1, of: 1 } }), await hunted(short)]
   expect(joinHunts([shard]).hunt.missing).toEqual(['the end of the hunt of seed 7'])
-  expect(shard.hunt.shares).toMatchObject([{ runs: 5000 }])
+  expect(shard.hunt.shares).toMatchObject([{ runs: MOST_RUNS }])
   expect(joinHunts([alone]).hunt.missing).toBeUndefined()
-  expect([shard.hunt.asked, alone.hunt.asked]).toEqual([5000, 5000])
+  expect([shard.hunt.asked, alone.hunt.asked]).toEqual([MOST_RUNS, MOST_RUNS])
+})
+
+test('one without --runs is whole when its time is up', async () => {
+  const { hunt } = await hunted({ maxRuns: undefined, maxMs: 0, shard: { index: 1, of: 2 } })
+  expect([hunt.asked, hunt.shares]).toMatchObject([undefined, [{ runs: 0, done: [1] }]])
 })

@@ -11,7 +11,6 @@ import { eachBug, findsOf, type Hunted } from '../../reporting/hunted.ts'
 import { leftOpen } from '../../reporting/left-open.ts'
 import type { HuntEnd, Origin, RunResult } from '../../reporting/result.ts'
 import { type About, resultOf } from '../results.ts'
-import { MOST_RUNS } from './drive.ts'
 import type { HuntJob } from './thread.ts'
 import { cutShortOf, unanswered } from './unanswered.ts'
 
@@ -34,7 +33,7 @@ export function huntedOf(outcome: HuntOutcome, ended: HuntEnd, job: HuntJob, abo
     seed: job.seed,
     options: optionsOf(job, about),
     of,
-    ...(job.shard && { runs: job.maxRuns === MOST_RUNS ? 0 : job.maxRuns }),
+    ...(job.shard && { runs: job.maxRuns ?? 0 }),
     done: isCut ? [] : [index],
     ...(isCut && { cut: [index] }),
   }

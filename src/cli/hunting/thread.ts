@@ -36,7 +36,9 @@ type Here =
   | ('world' | 'platform' | 'clock' | 'units' | 'stop' | 'onTrial' | 'onTried' | 'onEventful')
 
 /** What to hunt. It crosses over to the threads, so it is data alone. */
-export interface HuntJob extends Omit<HuntOptions, Here> {
+export interface HuntJob extends Omit<HuntOptions, Here | 'maxRuns'> {
+  /** Absent: nobody has named a number, and so it lacks nothing when its time is up. */
+  readonly maxRuns?: number | undefined
   /** The path of the platform's module; absent: the reference. */
   readonly platform?: string | undefined
   /** A person's own unit files. */

@@ -24,7 +24,8 @@ test('a shard is cut short where its time was up before the schedules that its t
       expect([cut(runs - 1), cut(runs)]).toEqual([runs, undefined])
     }),
   )
-  expect(cutShortOf({ ...job, maxRuns: MOST_RUNS }, 'time', none)).toBeUndefined()
+  expect(cutShortOf({ ...job, maxRuns: MOST_RUNS }, 'time', none)).toBe(MOST_RUNS)
+  expect(cutShortOf({ ...job, maxRuns: undefined }, 'time', none)).toBeUndefined()
   expect(cutShortOf(job, 'quiet', none)).toBeUndefined()
 })
 

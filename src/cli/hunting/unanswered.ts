@@ -6,7 +6,6 @@ import { rebootInWindow } from '../../invariants/locks/reboot-in-window.ts'
 import type { HuntEnd } from '../../reporting/result.ts'
 import { count } from '../../reporting/time-words.ts'
 import { neverOpen, shutOut } from '../topologies.ts'
-import { MOST_RUNS } from './drive.ts'
 import type { HuntJob } from './thread.ts'
 
 /** Why runs that held are no answer. Undefined: they are. */
@@ -25,7 +24,7 @@ export function unanswered(job: HuntJob, { covered, judged }: HuntTally): string
 
 /** How many schedules it was to look at, where its time was up before that. */
 export function cutShortOf({ maxRuns, shard }: HuntJob, ended: HuntEnd, { runs }: HuntTally): number | undefined {
-  if (ended !== 'time' || maxRuns === MOST_RUNS) return undefined
+  if (ended !== 'time' || maxRuns === undefined) return undefined
   const { index, of } = shard ?? { index: 1, of: 1 }
   const rounds = Math.floor(maxRuns / (of * BATCH))
   const last = maxRuns - (rounds * of + index - 1) * BATCH
