@@ -114,3 +114,8 @@ test('a planner of its own decides where units go, and is judged by it', () => {
   const verdicts = [FLEET_ENGINE_RULES.planner, allOnOne].map((each) => play(placing(each), schedule).judgement.verdict)
   expect(verdicts).toEqual(['holds', 'violated'])
 })
+
+test("rules of fleet's engine may be inherited, as those of a class are", () => {
+  const engine = (parts: never) => seatrial.fleetEngine(parts, Object.create(FLEET_ENGINE_RULES))
+  expect(play(fleet({ engine }), LIST).judgement.verdict).toBe('holds')
+})

@@ -53,15 +53,15 @@ const RESULTS: Readonly<Record<Exclude<keyof EngineRules | keyof ServerRules, 'r
 }
 
 /** The same rules, which throw where they return something else. The reference's are left as they are. */
-export function checkedRules<Rules extends EngineRules | ServerRules>(rules: Rules, known: Rules): Rules {
+export function checkedRules<Rules extends object>(rules: Rules, known: Rules): Rules {
   if (rules === known) return rules
   const all = Object.entries(known).map(([name, reference]) => {
     const rule = fieldOf(rules, name)
     if (typeof rule !== 'function' || rule === reference) return [name, rule]
-    const check = RESULTS[name as keyof typeof RESULTS]
+    const check = (RESULTS as Partial<Record<string, Check>>)[name]
     return [
       name,
-      (...given: unknown[]) => returned(name, (value) => check(value, given), Reflect.apply(rule, rules, given)),
+      (...given: unknown[]) => returned(name, (value) => check?.(value, given), Reflect.apply(rule, rules, given)),
     ]
   })
   return Object.fromEntries(all) as Rules

@@ -22,7 +22,8 @@ export const openUpdateService: typeof plainService = (config, rules) => {
 
 export const fleetEngine: typeof plainFleetEngine = (parts, rules) => {
   refuseWrongRules('fleetEngine', fleetEngine, rules, FLEET_ENGINE_RULES)
-  return plainFleetEngine(parts, rules && { ...rules, planner: () => checkedPlanner(rules.planner()) })
+  const own = rules && checkedRules(rules, FLEET_ENGINE_RULES)
+  return plainFleetEngine(parts, own && { ...own, planner: () => checkedPlanner(own.planner()) })
 }
 
 /**
