@@ -2,7 +2,8 @@
 // minute for one trial, a gigabyte of reports, and no time left to shrink it. So a hunt looks at the beginning of such a run, and
 // plays a schedule that ends where the promise breaks. That is a schedule like any other, and so is judged and replayed whole.
 
-import type { Event } from '../history/event.ts'
+import type { Event, Phase } from '../history/event.ts'
+import { phaseAt } from '../history/phase-at.ts'
 import type { Platform } from '../machine/platform.ts'
 import type { Schedule } from '../schedule/schedule.ts'
 import type { InstantWorld, Recording } from '../worlds/world.ts'
@@ -72,8 +73,7 @@ export const endedThere = (schedule: Schedule, { events }: Flood): Schedule =>
 /** With a storm that ends then, or else with no more time to settle than until then. */
 function endedAt(schedule: Schedule, events: readonly Event[], until: number): Schedule {
   const { tuning } = schedule
-  const since = (phase: string): number =>
-    Math.ceil(until - (events.find((event) => event.kind === 'phase' && event.phase === phase)?.at ?? until))
+  const since = (phase: Phase): number => Math.ceil(until - (phaseAt(events, phase) ?? until))
   const times =
     since('settle') > 0
       ? { settleMs: since('settle') }

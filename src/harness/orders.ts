@@ -2,6 +2,7 @@
 // the schedule that it amounts to, so that a trial by hand can be judged, and run again.
 
 import type { Answered } from '../actions/action.ts'
+import { phaseAt } from '../history/phase-at.ts'
 import type { Port, Reply } from '../runtime/host.ts'
 import { Call } from '../runtime/operation.ts'
 import type { Schedule, Step } from '../schedule/schedule.ts'
@@ -57,9 +58,7 @@ export class Orders {
    */
   asPlayed(schedule: Schedule, { events, endedAt }: Pick<Recording, 'events' | 'endedAt'>): Schedule {
     const { tuning } = schedule
-    const began = (phase: string): number | undefined =>
-      events.find((event) => event.kind === 'phase' && event.phase === phase)?.at
-    const lasted = (began('heal') ?? Infinity) - (began('storm') ?? 0)
+    const lasted = (phaseAt(events, 'heal') ?? Infinity) - (phaseAt(events, 'storm') ?? 0)
     const isCutShort = this.#steps.some(
       (step) => 'at' in step.when && 'forMs' in step && step.when.at + (step.forMs ?? 0) > lasted,
     )

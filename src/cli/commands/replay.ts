@@ -23,10 +23,9 @@ export type ReplayOptions = Partial<RunOptions>
 export async function replayCommand(given: string, options: ReplayOptions): Promise<ExitCode> {
   const path = RECORD.has(basename(given)) ? given : runAt(given)
   const isDirectory = statOf(path)?.isDirectory() === true
-  const stored = isDirectory ? join(path, 'result.json') : path
-  const ofRun = inRun(given, 'result.json')
-  if (startsAs(ofRun, 'container-result')) {
-    return (await import('./run-containers.ts')).replayContainers(ofRun, options)
+  const stored = inRun(given, 'result.json')
+  if (startsAs(stored, 'container-result')) {
+    return (await import('./run-containers.ts')).replayContainers(stored, options)
   }
   const schedule = isDirectory ? join(path, SCHEDULE) : path
   const isOfRun = basename(path) === SCHEDULE

@@ -37,9 +37,7 @@ export function huntedOf(outcome: HuntOutcome, ended: HuntEnd, job: HuntJob, abo
     done: isCut ? [] : [index],
     ...(isCut && { cut: [index] }),
   }
-  const violated = runs.flatMap(({ judgement }) =>
-    judgement.invariants.flatMap(({ id, verdict }) => (verdict.kind === 'violated' ? [id] : [])),
-  )
+  const violated = runs.flatMap(({ judgement }) => violatedBy(judgement))
   const { pairs: _, ...sums } = tally
   return {
     runs,

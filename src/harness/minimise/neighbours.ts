@@ -2,6 +2,7 @@
 // smaller cluster will do if the release is a bad one. They keep the find's own instants, so they are few, and likelier to fail than
 // the small schedules of stories.ts.
 
+import { phaseAt } from '../../history/phase-at.ts'
 import { isFault, notApplicable, simplerSteps } from '../../schedule/kinds.ts'
 import type { Operation, Schedule, Step } from '../../schedule/schedule.ts'
 import { onPlainClusters } from './cluster.ts'
@@ -58,7 +59,7 @@ const MOST_OUTAGES = 3
 export function oneOutage(search: Search): void {
   const { best, history } = search
   if (best.steps.length < 2) return
-  const stormAt = history.find((event) => event.kind === 'phase' && event.phase === 'storm')?.at ?? 0
+  const stormAt = phaseAt(history, 'storm') ?? 0
   const outages = history.filter(({ kind }) => kind === 'machine.off').slice(-MOST_OUTAGES)
   const operations = anyOperation(best)
   const faults = outages.flatMap(({ at }) =>
