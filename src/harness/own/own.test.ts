@@ -5,7 +5,7 @@ import { z } from 'zod'
 import * as seatrial from '../../index.ts'
 import { addOwnKinds } from './kinds.ts'
 
-const { reference, simWorld, ENGINE_RULES, SERVER_RULES } = seatrial
+const { reference, simWorld, ENGINE_RULES, FLEET_ENGINE_RULES, SERVER_RULES } = seatrial
 
 const oneReboot: seatrial.Schedule = {
   ...{ seatrial: 'schedule', version: 1, seed: 1, topology: seatrial.cluster({ both: 3 }), tuning: seatrial.QUICK },
@@ -40,6 +40,28 @@ test.each([
   expect(() => seatrial.updateEngine({} as never, {} as never, rules as never)).toThrow(says)
 })
 
+const PARTS = { config: {}, cache: {}, session: {} }
+
+test.each<['fleetEngine' | 'updateEngine' | 'openUpdateService', unknown[], RegExp]>([
+  ['fleetEngine', [FLEET_ENGINE_RULES], /^fleetEngine: parts is \{ planner, .*: fleetEngine\(parts, rules\)$/],
+  ['fleetEngine', [], /^fleetEngine: parts is undefined, expected what the piece engine is given/],
+  ['fleetEngine', [PARTS.config, FLEET_ENGINE_RULES], /^fleetEngine: parts is /],
+  ['fleetEngine', [PARTS, null], /^fleetEngine: rules is null, expected \{ planner, /],
+  ['updateEngine', [ENGINE_RULES], /^updateEngine: config is \{ .*: updateEngine\(config, handle, rules\)$/],
+  ['updateEngine', [{}, ENGINE_RULES], /^updateEngine: handle is \{ /],
+  ['updateEngine', [{}], /^updateEngine: handle is undefined/],
+  ['openUpdateService', [SERVER_RULES], /^openUpdateService: config is \{ .*: openUpdateService\(config, rules\)$/],
+])('%s names an argument that was left out: %#', (name, given, says) => {
+  expect(() => Reflect.apply(Reflect.get(seatrial, name), undefined, given) as unknown).toThrow(says)
+})
+
+test("an event of one's own may name a machine that the topology has not, as it could in the first release", () => {
+  const proveBoot = () => seatrial.record({ kind: 'mine.note', machine: 'my-server' })
+  const { judgement, recording } = play({ proveBoot })
+  expect(judgement.verdict).toBe('holds')
+  expect(seatrial.ownEvents(recording.events)[0]).toMatchObject({ machine: 'my-server' })
+})
+
 test('a program may keep fields of its own beside rules and options, as it could in the first release', () => {
   const rules = { ...ENGINE_RULES, asked: 0 }
   expect(() => seatrial.updateEngine({} as never, {} as never, rules)).not.toThrow()
@@ -59,18 +81,25 @@ test('an update server with a rule that there is not crashes, and says why', () 
   expect(JSON.stringify(recording.events)).toContain('there is no rule decid, expected decide')
 })
 
-test.each([
+test.each<[object, string]>([
   [{ lockDeamon: idle }, 'there is no piece lockDeamon, expected lockDaemon'],
   [{ agent: idle }, 'agent belongs in fleet'],
   [{ fleetAgent: idle }, 'fleetAgent belongs in fleet, as agent'],
   [{ fleet: { ...reference.fleet, fleetAgent: idle } }, 'there is no piece fleetAgent, expected agent'],
   [{ fleet: { ...reference.fleet, lockDaemon: idle } }, 'lockDaemon belongs beside fleet'],
+  [{ fleet: { agent: idle } }, 'fleet lacks openCache, openSession, engine, answerApi, expected'],
+  [{ fleet: { ...reference.fleet, engine: idle() } }, 'fleet.engine is a program, expected a function'],
   [{ mayInstall: () => false }, 'mayInstall belongs in the rules of updateEngine'],
 ])('a piece that would never run is refused: %#', async (pieces, says) => {
   const platform = { ...reference, ...pieces }
   expect(() => play(pieces)).toThrow(says)
   expect(() => hunt({ platform })).toThrow(says)
   await expect(seatrial.runTrial(simWorld, oneReboot, platform)).rejects.toThrow(says)
+})
+
+test('a platform needs no fleet where no machine runs units, and may inherit its parts', () => {
+  for (const fleet of [undefined, Object.create(reference.fleet) as object])
+    expect(play({ fleet }).judgement.verdict).toBe('holds')
 })
 
 test('a piece that is in its place may stand elsewhere too', () => {

@@ -56,9 +56,21 @@ const ANSWERS: Readonly<Record<string, Shape>> = {
   admin: REPLY,
 }
 
+/** Of a platform without a fleet, which shows only where a machine runs units. The daemon opens its cache first. */
+const NO_FLEET: Platform['fleet'] = {
+  ...reference.fleet,
+  openCache: () => {
+    const error = new TypeError(
+      'the platform has no fleet, expected one where a machine runs units, such as reference.fleet',
+    )
+    error.stack = `TypeError: ${error.message}` // the lines would be ours
+    throw error
+  },
+}
+
 /** The same platform, whose pieces throw where they return something else. The reference's are left as they are. */
 export function checkedPieces(platform: Platform): Platform {
-  const fleet = checkedAmong(platform.fleet, reference.fleet, OF_FLEET)
+  const fleet = fieldOf(platform, 'fleet') ? checkedAmong(platform.fleet, reference.fleet, OF_FLEET) : NO_FLEET
   const all = checkedAmong(platform, reference, PIECES)
   return fleet === platform.fleet ? all : withPieces(all, reference, [['fleet', fleet]])
 }

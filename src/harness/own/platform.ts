@@ -4,7 +4,7 @@ import type { Platform } from '../../machine/platform.ts'
 import { misplacedServer, mistakeInPrograms } from '../../machine/programs.ts'
 import { reference } from '../../machine/reference.ts'
 import { closestName } from '../../runtime/meant.ts'
-import { fieldOf } from '../../runtime/shapes.ts'
+import { fieldOf, wrong } from '../../runtime/shapes.ts'
 import { ENGINE_RULES } from '../../updates/engine/config.ts'
 import { SERVER_RULES } from '../../updates/server/rules.ts'
 import { isAsync } from './failures.ts'
@@ -18,6 +18,7 @@ export function mistakeIn(platform: Platform): string | undefined {
     mistakeAmong(platform, { ...reference, programs: undefined }) ??
     mistakeAmong(platform.fleet, reference.fleet) ??
     misplacedPiece(platform) ??
+    lackingIn(platform.fleet) ??
     mistakeInPrograms(platform.programs) ??
     misplacedServer(platform)
   )
@@ -39,6 +40,16 @@ function mistakeAmong(pieces: object | undefined, known: object): string | undef
     }
   }
   return undefined
+}
+
+/** A platform need not have a fleet, where no machine runs units; but a daemon takes all parts of one. */
+function lackingIn(fleet: object | undefined): string | undefined {
+  if (!fleet) return undefined
+  const names = Object.keys(reference.fleet)
+  const lacking = names.filter((name) => fieldOf(fleet, name) === undefined)
+  if (lacking.length > 0) return `fleet lacks ${lacking.join(', ')}, expected fleet: { ...reference.fleet, … }`
+  const other = names.find((name) => typeof fieldOf(fleet, name) !== 'function')
+  return other && `fleet.${other} ${wrong(fieldOf(fleet, other), 'a function').why}`
 }
 
 /** The name of a part of fleet, also where it is called after its room: `fleetAgent`. */

@@ -16,6 +16,16 @@ const scheduleOf = (machines: object, ...steps: readonly object[]): seatrial.Sch
 
 const UPDATE = scheduleOf({ channel: 'alpha' }, { do: 'publish', version: '1.1.0', channel: 'alpha' })
 const LIST = scheduleOf({ units: {} }, { do: 'list', machine: 'etcd-1', what: 'units' })
+const unit = (options: string) =>
+  scheduleOf(
+    { units: {} },
+    {
+      do: 'start-unit',
+      machine: 'etcd-1',
+      unit: 'a.service',
+      file: `[Service]\nExecStart=/bin/sleep infinity\n${options}`,
+    },
+  )
 const REBOOT = scheduleOf({ strategy: 'fleetlock' }, { do: 'ask-reboot', machine: 'etcd-1' })
 
 const play = (pieces: object, schedule = UPDATE) =>
@@ -35,8 +45,9 @@ const fleet = (parts: object) => ({ fleet: { ...reference.fleet, ...parts } })
 const deciding = (fields: object) =>
   server({ decide: (asked: never) => ({ ...SERVER_RULES.decide(asked), ...fields }) })
 
-const placing = (planner: () => unknown) =>
-  fleet({ engine: (parts: never) => seatrial.fleetEngine(parts, { ...FLEET_ENGINE_RULES, planner: planner as never }) })
+const leading = (rules: object) =>
+  fleet({ engine: (parts: never) => seatrial.fleetEngine(parts, { ...FLEET_ENGINE_RULES, ...rules }) })
+const placing = (planner: () => unknown) => leading({ planner })
 
 const nothing = (): void => {}
 
@@ -47,6 +58,13 @@ function* silent(): seatrial.Program<void> {
 test.each<[string, object, seatrial.Schedule?]>([
   ['what planner returns is undefined', placing(nothing), LIST],
   ['what decide returns is undefined, expected { commands, waiting }', placing(() => ({ decide: nothing })), LIST],
+  ['what leaseSeconds returns is undefined, expected a number of seconds', leading({ leaseSeconds: nothing }), LIST],
+  ['what guarded returns is undefined, expected a list', leading({ guarded: nothing }), unit('')],
+  [
+    'what whyNot returns is "no room", expected a text for each machine',
+    leading({ whyNot: () => 'no room' }),
+    unit('[X-Fleet]\nMachineMetadata=disk=none\n'),
+  ],
   ["what verdict returns is true, expected { kind: 'ok' } or", engine({ verdict: () => true })],
   ['what verdict returns: its says is undefined', engine({ verdict: () => ({ kind: 'refused', reason: 'no' }) })],
   ['what target returns is "B", expected one of "a", "b"', engine({ target: () => 'B' })],
@@ -64,6 +82,7 @@ test.each<[string, object, seatrial.Schedule?]>([
   ['what admin returns is undefined', service({ admin: silent })],
   ['what answerFleetLock returns is undefined', { answerFleetLock: silent }, REBOOT],
   ['what answerApi returns is undefined', fleet({ answerApi: silent }), LIST],
+  ['the platform has no fleet, expected one', { fleet: undefined }, LIST],
   ['what openCache returns is undefined', fleet({ openCache: nothing }), LIST],
   ['what openSession returns is undefined', fleet({ openSession: nothing }), LIST],
 ])('the platform has crashed: %s', (...[says, pieces, schedule]) => {
@@ -119,3 +138,41 @@ test("rules of fleet's engine may be inherited, as those of a class are", () => 
   const engine = (parts: never) => seatrial.fleetEngine(parts, Object.create(FLEET_ENGINE_RULES))
   expect(play(fleet({ engine }), LIST).judgement.verdict).toBe('holds')
 })
+
+function resultOf(rule: string, value: unknown): unknown {
+  const rules = checkedRules<object>({ ...FLEET_ENGINE_RULES, [rule]: () => value }, FLEET_ENGINE_RULES)
+  return (Reflect.get(rules, rule) as () => unknown)()
+}
+
+const GUARD = { key: 'a', target: 'mod-revision', relation: '=', operand: 1 }
+
+test.each<[string, unknown, string]>([
+  ['leaseSeconds', NaN, 'is NaN, expected a number of seconds'],
+  ['leaseSeconds', Infinity, 'is Infinity, expected a number of seconds'],
+  ['keepsForMs', NaN, 'is NaN, expected a number of milliseconds'],
+  ['keepsForMs', '1000', 'is "1000", expected a number of milliseconds'],
+  ['staleMs', undefined, 'is undefined, expected a number of milliseconds'],
+  ['mayLead', silent(), 'is a program, expected true or false'],
+  ['whyNot', undefined, 'is undefined, expected a text for each machine'],
+  ['whyNot', new Map([['m0', 'no room']]), 'is a Map, expected a text for each machine'],
+  ['whyNot', { m0: false }, 'its m0 is false, expected a text'],
+  ['guarded', [GUARD, { ...GUARD, relation: '==' }], 'its guards[1].relation is "==", expected one of'],
+  ['guarded', [{ ...GUARD, operand: undefined }], 'its guards[0].operand is undefined, expected a number'],
+  ['guarded', [{ ...GUARD, target: 'value' }], 'its guards[0].operand is 1, expected a text'],
+  ['guarded', [false], 'its guards[0] is false, expected { key, target, relation, operand }'],
+])("the rule %s of fleet's engine may not return %p", (rule, value, says) => {
+  expect(() => resultOf(rule, value)).toThrow(`what ${rule} returns`)
+  expect(() => resultOf(rule, value)).toThrow(says)
+})
+
+test.each<[string, unknown]>([
+  ['leaseSeconds', 1_000_000],
+  ['keepsForMs', 0],
+  ['keepsForMs', Infinity],
+  ['staleMs', 0],
+  ['mayLead', undefined],
+  ['whyNot', {}],
+  ['whyNot', { m0: 'no room' }],
+  ['guarded', []],
+  ['guarded', [GUARD, { ...GUARD, target: 'value', operand: 'm0' }]],
+])("the rule %s of fleet's engine may return %p", (rule, value) => expect(resultOf(rule, value)).toBe(value))

@@ -1,8 +1,21 @@
 // Rules of one's own, held to what their callers need of them. Otherwise these would stumble in our source, or go on and record what
 // is not so.
 
+import type { EngineRules as FleetEngineRules } from '../../fleet/engine/rules.ts'
 import type { Planner } from '../../fleet/placement/planner.ts'
-import { fieldOf, fields, is, listOf, isProgram, oneOf, type Shape, TEXT, wrong } from '../../runtime/shapes.ts'
+import {
+  fieldOf,
+  fields,
+  is,
+  listOf,
+  isProgram,
+  oneOf,
+  type Shape,
+  tagOf,
+  TEXT,
+  wrong,
+  wrongAmong,
+} from '../../runtime/shapes.ts'
 import type { EngineRules } from '../../updates/engine/config.ts'
 import type { ServerRules } from '../../updates/server/rules.ts'
 import { returned } from './failures.ts'
@@ -35,9 +48,35 @@ const BY_KIND = new Map<unknown, Shape>([
   ['denied', DENIAL],
 ])
 
+/** Not as a text, which would be joined to the time and not added. `Infinity` is for ever. */
+const MILLISECONDS = is('a number of milliseconds', (value) => typeof value === 'number' && !Number.isNaN(value))
+
+/** It goes into the history as it is. */
+const REASONS: Shape = (value) =>
+  tagOf(value) === 'Object'
+    ? wrongAmong(value as object, TEXT)
+    : wrong(value, "a text for each machine, as { m0: 'no room' }")
+
+const guardOf = (operand: Shape): Shape =>
+  fields({
+    key: TEXT,
+    target: oneOf('create-revision', 'mod-revision', 'version', 'value', 'lease'),
+    relation: oneOf('=', '!=', '>', '<'),
+    operand,
+  })
+const [OF_TEXTS, OF_NUMBERS] = [guardOf(TEXT), guardOf(is('a number', Number.isFinite))]
+const GUARDS = fields({
+  guards: listOf((value) => {
+    const target = fieldOf(value, 'target')
+    return target === 'value' || target === 'lease' ? OF_TEXTS(value) : OF_NUMBERS(value)
+  }),
+})
+
+type Rule = keyof EngineRules | keyof ServerRules | keyof FleetEngineRules
 type Check = (value: unknown, given: readonly unknown[]) => ReturnType<Shape>
 
-const RESULTS: Readonly<Record<Exclude<keyof EngineRules | keyof ServerRules, 'resumes'>, Check>> = {
+/** `resumes` is no function, and `planner` has `checkedPlanner`. */
+const RESULTS: Readonly<Record<Exclude<Rule, 'resumes' | 'planner'>, Check>> = {
   verdict: (value) => (fieldOf(value, 'kind') === 'ok' ? undefined : REFUSAL(value)),
   target: oneOf('a', 'b'),
   // nothing is a no; of a release that was never tried it is rather a `return` that is missing
@@ -50,6 +89,12 @@ const RESULTS: Readonly<Record<Exclude<keyof EngineRules | keyof ServerRules, 'r
   checkedIn: (value) => (fieldOf(value, 'kind') === 'refused' ? undefined : REGISTERED(value)),
   registerEvent: fields(KNOWN),
   rolloutAfter: called("'goes-on', 'finished' or 'failed'"),
+  whyNot: REASONS,
+  guarded: (guards) => (Array.isArray(guards) ? GUARDS({ guards }) : wrong(guards, 'a list of compares, as a txn has')),
+  mayLead: YES_OR_NO,
+  leaseSeconds: is('a number of seconds', Number.isFinite),
+  keepsForMs: MILLISECONDS,
+  staleMs: MILLISECONDS,
 }
 
 /** The same rules, which throw where they return something else. The reference's are left as they are. */

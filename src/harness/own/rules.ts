@@ -3,24 +3,41 @@
 import { fleetEngine as plainFleetEngine } from '../../fleet/engine/engine.ts'
 import { ENGINE_RULES as FLEET_ENGINE_RULES } from '../../fleet/engine/rules.ts'
 import { closestName } from '../../runtime/meant.ts'
-import { fieldOf, wrong } from '../../runtime/shapes.ts'
+import { fieldOf, is, refuse, type Shape, wrong } from '../../runtime/shapes.ts'
 import { ENGINE_RULES, updateEngine as plainEngine } from '../../updates/engine/engine.ts'
 import { SERVER_RULES } from '../../updates/server/rules.ts'
 import { openUpdateService as plainService } from '../../updates/server/service.ts'
 import { isAsync } from './failures.ts'
 import { checkedPlanner, checkedRules } from './rule-results.ts'
 
+const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null
+
+/** Of an argument before the rules: where it is left out, they stand in its place. */
+const before = (rules: object, expected: string): Shape =>
+  is(expected, (value) => isObject(value) && !Object.keys(rules).every((name) => name in value))
+
+const ENGINE_CONFIG = before(ENGINE_RULES, 'engineConfig(context): updateEngine(config, handle, rules)')
+const HANDLE = before(ENGINE_RULES, 'the handle that the piece is given: updateEngine(config, handle, rules)')
+const SERVER_CONFIG = before(SERVER_RULES, 'what the piece openUpdates is given: openUpdateService(config, rules)')
+const PARTS = is('what the piece engine is given: fleetEngine(parts, rules)', (value) =>
+  ['config', 'cache', 'session'].every((name) => isObject(fieldOf(value, name))),
+)
+
 export const updateEngine: typeof plainEngine = (config, handle, rules) => {
+  refuse('updateEngine: config', ENGINE_CONFIG(config), updateEngine)
+  refuse('updateEngine: handle', HANDLE(handle), updateEngine)
   refuseWrongRules('updateEngine', updateEngine, rules, ENGINE_RULES)
   return plainEngine(config, handle, rules && checkedRules(rules, ENGINE_RULES))
 }
 
 export const openUpdateService: typeof plainService = (config, rules) => {
+  refuse('openUpdateService: config', SERVER_CONFIG(config), openUpdateService)
   refuseWrongRules('openUpdateService', openUpdateService, rules, SERVER_RULES)
   return plainService(config, rules && checkedRules(rules, SERVER_RULES))
 }
 
 export const fleetEngine: typeof plainFleetEngine = (parts, rules) => {
+  refuse('fleetEngine: parts', PARTS(parts), fleetEngine)
   refuseWrongRules('fleetEngine', fleetEngine, rules, FLEET_ENGINE_RULES)
   const own = rules && checkedRules(rules, FLEET_ENGINE_RULES)
   return plainFleetEngine(parts, own && { ...own, planner: () => checkedPlanner(own.planner()) })
@@ -45,6 +62,7 @@ function refuseWrongRules(
 
 function mistakeAmong(rules: object, known: object): string | undefined {
   const names = Object.keys(known)
+  if (!isObject(rules) && typeof rules !== 'function') return `rules ${wrong(rules, `{ ${names.join(', ')} }`).why}`
   for (const name of Object.keys(rules).filter((each) => !names.includes(each))) {
     const meant = closestName(name, names)
     // only slips: rules may keep what they like beside them
