@@ -4,6 +4,7 @@ import { dirname, resolve } from 'node:path'
 import type { Command } from 'commander'
 import { faultScheduleOf, parseFaultSchedule } from '../../containers/trial/codec.ts'
 import { runTrial } from '../../containers/trial/conductor.ts'
+import type { EarlierRun } from '../../containers/trial/earlier.ts'
 import { replayableOf, type Verdict } from '../../containers/trial/result.ts'
 import type { FaultSchedule } from '../../containers/trial/schedule.ts'
 import { unstarted } from '../../containers/trial/unstarted.ts'
@@ -64,7 +65,7 @@ export async function replayContainers(file: string, options: RunContainersOptio
   // one that is written there says where the edit is then
   const isWrittenThere = options.out !== undefined && resolve(options.out) === resolve(folder)
   if (!isWrittenThere && editIn(folder)) mind(editNotPlayed(folder, before, typedIn))
-  const is = await play(schedule, read, { ...options, compose, workload }, typedIn)
+  const is = await play(schedule, read, { ...options, compose, workload }, typedIn, before.earlier)
   const same = is === verdict ? `the same verdict as before (${is})` : `another verdict: was ${verdict}, is ${is}`
   if (options.json !== true) print(`${paint.dim('replay')}   ${same}`)
   return EXIT[is]
@@ -76,6 +77,7 @@ async function play(
   { project, shell }: ReadProject,
   options: RunContainersOptions,
   typedIn = process.cwd(),
+  earlier?: EarlierRun,
 ): Promise<Verdict> {
   const schedule = options.seed === undefined ? drawn : { ...drawn, seed: options.seed }
   const tried = triedServices(options)
@@ -96,6 +98,7 @@ async function play(
       return await runTrial(schedule, {
         start: services.start,
         clock: liveClock,
+        earlier,
         signal: interrupt.signal,
         onEvent: (event) => {
           const fault = event.kind === 'fault.started' ? schedule.steps[event.step - 1]?.fault : undefined

@@ -6,6 +6,7 @@ import type { WorkloadEvent } from '../workload/events.ts'
 import { judge, type PromiseVerdict, type WorkloadJudgement } from '../workload/judge.ts'
 import { type Clock, Workload } from '../workload/workload.ts'
 import { misfit } from './codec.ts'
+import { type EarlierRun, whyNotTriedAgain } from './earlier.ts'
 import type { TrialEvent } from './events.ts'
 import type { StartSubject, Subject } from './ports.ts'
 import { type Restarted, Restarts } from './restarts.ts'
@@ -30,6 +31,8 @@ export interface TrialOptions {
   /** Gives the trial up. */
   readonly signal: AbortSignal
   readonly onEvent?: ((event: TrialEvent) => void) | undefined
+  /** The run that this one plays again. */
+  readonly earlier?: EarlierRun | undefined
 }
 
 /** The schedule names what these services are not. */
@@ -63,7 +66,7 @@ export async function runTrial(schedule: FaultSchedule, options: TrialOptions): 
     const restarts = new Restarts()
     const countRestarts = (service: string) => restarts.take(subject, service)
     const world = { clock: sinceNow(options.clock), signal, tell, countRestarts }
-    const judgement = await conduct(schedule, subject, events, world)
+    const judgement = await conduct(schedule, subject, events, world, options.earlier)
     trial = { schedule, services, events, judgement, logs: {} }
     const gone = (await subject.gone?.()) ?? []
     for (const service of services) await countRestarts(service)
@@ -84,12 +87,13 @@ async function conduct(
   subject: Subject,
   events: readonly TrialEvent[],
   world: Omit<World, 'listen'>,
+  earlier: EarlierRun | undefined,
 ): Promise<WorkloadJudgement> {
   const { clock, signal, tell } = world
   const { services, runner, hands } = subject
   const problem = misfit(schedule, services)
   if (problem !== undefined) throw new ScheduleMisfit(problem)
-  const workload = await Workload.read({ runner, seed: schedule.seed, clock, tell, signal })
+  const workload = await Workload.read({ runner, seed: schedule.seed, clock, tell, signal, ran: earlier?.ran })
   tell({ kind: 'phase', at: clock.now(), phase: 'prepare' })
   const ready = await workload.begin()
   signal.throwIfAborted()
@@ -103,7 +107,9 @@ async function conduct(
   const down = ready ? await subject.down(signal) : []
   const at = clock.now()
   for (const each of down) tell({ kind: 'service.down', at, ...each })
-  return { ...judgement, promises: [...judgement.promises, ...down.map((each) => staysAway(each, at))] }
+  const promises = [...judgement.promises, ...down.map((each) => staysAway(each, at))]
+  const unchecked = earlier && ready ? whyNotTriedAgain(earlier, workload.commands, promises) : undefined
+  return { ...judgement, ...(unchecked !== undefined && { unchecked }), promises }
 }
 
 /** No command may have asked it. */

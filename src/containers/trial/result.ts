@@ -4,6 +4,7 @@ import { z } from 'zod'
 import type { WorkloadGoal } from '../workload/judge.ts'
 import { faultScheduleOf, FaultScheduleInvalid, jsonOf, writtenSchedule } from './codec.ts'
 import { faultsIn, type Trial } from './conductor.ts'
+import type { EarlierRun } from './earlier.ts'
 import type { ContainerHunt } from './hunt.ts'
 import type { FaultSchedule } from './schedule.ts'
 
@@ -98,6 +99,8 @@ const again = z.object({
   services: z.array(z.string()).exactOptional(),
   verdict: z.enum(['holds', 'violated', 'undecided', 'harness-fault']),
   schedule: z.unknown(),
+  judgement: z.object({ promises: z.array(z.object({ id: z.string(), verdict: z.string() })) }).optional(),
+  events: z.array(z.object({ command: z.string().optional() })).optional(),
 })
 
 export interface Replayable extends TriedServices, Partial<FromShell> {
@@ -105,6 +108,7 @@ export interface Replayable extends TriedServices, Partial<FromShell> {
   readonly services?: readonly string[]
   readonly verdict: Verdict
   readonly schedule: FaultSchedule
+  readonly earlier: EarlierRun
 }
 
 /**
@@ -117,6 +121,8 @@ export function replayableOf(text: string): Replayable {
     const [issue] = parsed.error.issues
     throw new FaultScheduleInvalid(`${issue?.path.join('.') ?? 'top'}: ${issue?.message ?? 'not a result'}`)
   }
-  const { seatrial: _, version: __, schedule, ...rest } = parsed.data
-  return { ...rest, schedule: faultScheduleOf(schedule) }
+  const { seatrial: _, version: __, schedule, judgement, events = [], ...rest } = parsed.data
+  const ran = [...new Set(events.flatMap(({ command }) => command ?? []))]
+  const broke = (judgement?.promises ?? []).filter(({ verdict }) => verdict === 'violated').map(({ id }) => id)
+  return { ...rest, schedule: faultScheduleOf(schedule), earlier: { ran, broke } }
 }

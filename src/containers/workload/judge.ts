@@ -34,7 +34,7 @@ export interface WorkloadGoal {
 export interface WorkloadJudgement {
   /** Why the run says nothing about the services: it could not be set up, or the harness failed in it. */
   readonly unready?: string
-  /** Why nobody has looked at what was left in the end, though the workload has a command for that. */
+  /** Why nobody has looked at what was left in the end, though the workload has a command for that; or at what had broken before. */
   readonly unchecked?: string
   /** What programs assert comes first: it is nearer to the cause than the exit code that follows from it. */
   readonly promises: readonly PromiseVerdict[]
@@ -82,7 +82,7 @@ export function goalsOf(runs: Iterable<Pick<WorkloadJudgement, 'goals'>>): reado
   return [...goals.values()]
 }
 
-const endsWell = (command: string) => ({ id: `exit: ${command}`, says: `${command} ends with code 0` })
+export const endsWell = (command: string) => ({ id: `exit: ${command}`, says: `${command} ends with code 0` })
 
 const notDrawn = (command: string): PromiseVerdict => ({
   ...endsWell(command),

@@ -26,13 +26,17 @@ export interface Turn {
 /** So that a command that ends at once is not all that the run does. */
 const PAUSE_MS = { least: 20, most: 300 }
 
-export function planOf(template: Template, seed: number): Plan {
+/** @param ran the commands of a run that is played again. They go first: of a template that has changed the seed chooses others */
+export function planOf(template: Template, seed: number, ran: readonly string[] = []): Plan {
   const { first, parallel, serial, singleton, eventually } = template
   const others = parallel.length + serial.length > 0 ? [undefined] : []
+  const hasRun = (name: string): boolean => ran.includes(name)
+  const alone = singleton.find(hasRun) ?? pick([...singleton, ...others], new RandomStream(seed, 'singleton'))
+  const endings = shuffled([...eventually, ...template.finally], new RandomStream(seed, 'ending'))
   return {
-    first: pick(first, new RandomStream(seed, 'first')),
-    singleton: pick([...singleton, ...others], new RandomStream(seed, 'singleton')),
-    endings: shuffled([...eventually, ...template.finally], new RandomStream(seed, 'ending')),
+    first: first.find(hasRun) ?? pick(first, new RandomStream(seed, 'first')),
+    singleton: [...parallel, ...serial].some(hasRun) ? undefined : alone,
+    endings: [...endings.filter(hasRun), ...endings.filter((name) => !hasRun(name))],
   }
 }
 

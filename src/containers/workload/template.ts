@@ -71,12 +71,16 @@ function slipIn(path: string): string | undefined {
   return undefined
 }
 
-/** Of several test templates in one place, each in a folder of its own, a run uses one: the seed chooses. */
-export function ofOneTemplate(names: readonly string[], seed: number): readonly string[] {
+/**
+ * Of several test templates in one place, each in a folder of its own, a run uses one: the seed chooses.
+ * @param ran the commands of a run that is played again, whose template goes first
+ */
+export function ofOneTemplate(names: readonly string[], seed: number, ran: readonly string[] = []): readonly string[] {
   const folders = names.flatMap((name) =>
     name.includes('/') && kindOf(name) ? [name.slice(0, name.indexOf('/'))] : [],
   )
   const there = [...new Set(folders)].filter((folder) => !folder.startsWith(HELPER)).toSorted()
-  const chosen = there[new RandomStream(seed, 'template').below(there.length)]
+  const before = there.find((folder) => ran.some((name) => name.startsWith(`${folder}/`)))
+  const chosen = before ?? there[new RandomStream(seed, 'template').below(there.length)]
   return names.filter((name) => (chosen === undefined ? !name.includes('/') : name.startsWith(`${chosen}/`)))
 }

@@ -34,6 +34,8 @@ export interface WorkloadOptions {
   /** So many drivers run at a time, at most. */
   readonly drivers?: number | undefined
   readonly limits?: Partial<WorkloadLimits> | undefined
+  /** The commands of a run that is played again: where there is a choice, it is these. */
+  readonly ran?: readonly string[] | undefined
 }
 
 const LIMITS: WorkloadLimits = { firstMs: 120_000, driversMs: 30_000, endingMs: 120_000 }
@@ -62,12 +64,17 @@ export class Workload {
     this.#template = template
     this.#limits = { ...LIMITS, ...options.limits }
     this.#stop = AbortSignal.any([options.signal, this.#failed.signal])
-    this.plan = planOf(template, options.seed)
+    this.plan = planOf(template, options.seed, options.ran)
   }
 
   /** @throws WorkloadInvalid when the folder is no test template */
   static async read(options: WorkloadOptions): Promise<Workload> {
-    return new Workload(options, readTemplate(ofOneTemplate(await options.runner.list(), options.seed)))
+    return new Workload(options, readTemplate(ofOneTemplate(await options.runner.list(), options.seed, options.ran)))
+  }
+
+  /** All that it may run. */
+  get commands(): readonly string[] {
+    return Object.values(this.#template).flat()
   }
 
   /**
