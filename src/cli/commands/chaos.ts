@@ -11,8 +11,8 @@ import { count } from '../../reporting/time-words.ts'
 import { jobLabel } from '../../worlds/docker/cleanup/jobs.ts'
 import { runLabels } from '../../worlds/docker/cleanup/run-labels.ts'
 import { containerHands } from '../../worlds/docker/containers/hands.ts'
-import { whyAway } from '../../worlds/docker/containers/hands-target.ts'
 import { findRunning } from '../../worlds/docker/containers/running.ts'
+import { whyAway } from '../../worlds/docker/containers/running-end.ts'
 import { findEngine } from '../../worlds/docker/engine/find-engine.ts'
 import type { ImageProgress } from '../../worlds/docker/images/recipe.ts'
 import { checkOf } from '../chaos/check.ts'
@@ -108,13 +108,15 @@ export async function chaosCommand(names: readonly string[], options: ChaosOptio
     if (stage !== 'present') warn(detail)
   }
   await using hands = await containerHands(engine, targets, { labels: marks, onProgress })
+  const onWait = (service: string): void =>
+    print(`${timeNow()}  ${service.padEnd(width)}  has ended, and Docker starts it again: waiting to see that it stays`)
   print('times       UTC\n')
   const outcome = await conduct(plan, {
     ...{ hands, check: check === undefined ? undefined : checkOf(check), graceMs: options.grace * 1_000 },
     ...{
       atMost: options.atMost,
       totalMs,
-      away: () => whyAway(engine.docker, targets),
+      away: (until) => whyAway(engine.docker, targets, { clock: liveClock, until, onWait }),
       clock: liveClock,
       signal: interrupt.signal,
       tell: (told) => print(lineOf(told, width)),
@@ -130,8 +132,10 @@ function announce(targets: readonly Target[], plan: readonly Step[], { check, se
   print(`check       ${check === undefined ? 'none: nobody can say whether all is well' : printableLine(check)}`)
 }
 
+const timeNow = (): string => paint.dim(new Date().toISOString().slice(11, 19))
+
 function lineOf(told: Told, width: number): string {
-  const at = paint.dim(new Date().toISOString().slice(11, 19))
+  const at = timeNow()
   if (told.kind === 'check-fails') return `${at}  ${paint.red('the check fails')}: ${told.says}`
   if (told.kind === 'check-holds') {
     return `${at}  ${paint.green('the check holds again')}, after ${Math.ceil(told.failedForMs / 1_000)} s`

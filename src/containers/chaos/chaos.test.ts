@@ -52,7 +52,7 @@ describe('what is done', () => {
   async function play(
     check: ((signal: AbortSignal, clock: Clock) => ReturnType<Check>) | undefined,
     { graceMs = 0, refuse = false, stuck = false, dies = false, beginsInMs = 0, ctrlCAt = Infinity } = {},
-    { plan = [hang(0), hang(30_000)], totalMs = 40_000, endsAt = Infinity } = {},
+    { plan = [hang(0), hang(30_000)], totalMs = 40_000, endsAt = Infinity, provesInMs = 0 } = {},
   ) {
     let nowMs = 0
     let atOnce = 0
@@ -90,7 +90,10 @@ describe('what is done', () => {
       graceMs,
       atMost: 1,
       totalMs,
-      away: async () => (nowMs >= endsAt ? ['b has ended with exit status 1'] : []),
+      async away(until: AbortSignal) {
+        if (provesInMs > 0) await clock.sleep(provesInMs, until)
+        return nowMs >= endsAt ? ['b has ended with exit status 1'] : []
+      },
       clock,
       signal: interrupt.signal,
       tell: (it: Told) => void told.push(it),
@@ -166,6 +169,15 @@ describe('what is done', () => {
   ])('a container that does not run in the end is named: %s with %s', async (verdict, _, check) => {
     const why = expect.stringContaining('in the end b has ended with exit status 1')
     expect(await play(check, {}, { endsAt: 12_000 })).toMatchObject({ verdict, why })
+  })
+
+  test.each([
+    ['undecided', failing(0, 0), {}, /in the end b has ended/],
+    ['violated', failing(20, 20), {}, /^the check failed: exit status 1$/],
+    ['interrupted', failing(0, 0), { ctrlCAt: 90_000 }, /all is mended/],
+  ])('one that has yet to stay is waited for only while all may hold: %s', async (verdict, check, how, why) => {
+    const outcome = await play(check, how, { endsAt: 90_000, provesInMs: 60_000 })
+    expect(outcome).toMatchObject({ verdict, why: expect.stringMatching(why) })
   })
 
   test('it goes on for as long as was asked, and so does the check', async () => {

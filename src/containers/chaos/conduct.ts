@@ -30,8 +30,11 @@ export interface Around {
   readonly atMost: number
   /** For so long it goes on, also when the last fault is over before. */
   readonly totalMs: number
-  /** Says of each container that does not run what has become of it, whether it had a fault or not. */
-  readonly away: () => Promise<readonly string[]>
+  /**
+   * Says of each container that does not run what has become of it, whether it had a fault or not.
+   * @param until ends the wait for one that its restart policy has started, and that has yet to stay
+   */
+  readonly away: (until: AbortSignal) => Promise<readonly string[]>
   readonly clock: Clock
   readonly signal: AbortSignal
   readonly tell: (told: Told) => void
@@ -63,7 +66,9 @@ export async function conduct(plan: readonly Step[], around: Around): Promise<Ou
   if (error !== undefined) throw error
   const outcome = async (verdict: Outcome['verdict'], why: string): Promise<Outcome> => {
     const counts = { faults: storm.faults, checks: check ? watch.checks : 0 }
-    const away = storm.stuck ? [] : await around.away() // what is stuck has been named
+    const until = verdict === 'violated' ? AbortSignal.abort() : signal // a failed check is told at once
+    const away = storm.stuck ? [] : await around.away(until) // what is stuck has been named
+    if (verdict === 'holds' && signal.aborted) return outcome('interrupted', 'stopped in the end, and all is mended')
     if (away.length === 0) return { verdict, why, ...counts }
     const inTheEnd = `${why}; in the end ${away.join('; ')}`
     return { verdict: verdict === 'holds' ? 'undecided' : verdict, why: inTheEnd, ...counts }

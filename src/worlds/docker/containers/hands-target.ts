@@ -42,16 +42,6 @@ export async function hasEndedSince(docker: Dockerode, { Id: id, State }: Inspec
   return !now || !runs(now) || now.State.StartedAt !== State.StartedAt
 }
 
-/** Says of each that does not run what has become of it. */
-export async function whyAway(docker: Dockerode, targets: readonly Target[]): Promise<readonly string[]> {
-  const said = targets.map(async (target) => {
-    const found = await look(docker, target)
-    if (!found) return `${target.service} is gone`
-    return runs(found) ? [] : `${target.service} does not run: it has ended with exit status ${found.State.ExitCode}`
-  })
-  return (await Promise.all(said)).flat()
-}
-
 /** Its addresses in the networks of the engine. */
 export const addressesOf = ({ NetworkSettings: { Networks } }: Inspected): readonly string[] =>
   Object.values(Networks).flatMap(({ IPAddress: v4, GlobalIPv6Address: v6 }) => [v4, v6].filter(Boolean))

@@ -11,7 +11,7 @@ import { TAR_END, tarEntries } from '../updates/tar-file.ts'
 import { HealthProbe } from './health-probe.ts'
 import { bothEnds } from './log-ends.ts'
 import { EMPTY_SDK_FILES } from './sdk-file.ts'
-import { endOf, hasEnded, howItEnded, type Inspected, unhealthy } from './service-end.ts'
+import { ageing, endOf, GIVE_UP_MS, hasEnded, howItEnded, type Inspected, unhealthy } from './service-end.ts'
 import { containerOptions, type Copy, endpoint, type HostPorts, networkName, type Run } from './services-options.ts'
 import { freePort, takenPort } from './services-ports.ts'
 
@@ -19,22 +19,11 @@ import { freePort, takenPort } from './services-ports.ts'
 const EVERY_MS = 100
 /** One without a health check is taken for well when it has run for so long. */
 const STAYS_MS = 500
-/** One that the engine starts again and again has so long to stay, and one that is not healthy in the end to become so. */
-const GIVE_UP_MS = 60_000
 const LOG_LINES = 20
 /** Of one that does not come up all is kept, unless it prints without end. */
 const MOST_LINES = 10_000
 
 type State = 'runs' | 'done'
-
-/** Tells, from one look to the next, for how long the same start has lasted. */
-function ageing(): (state: Inspected) => number {
-  let [since, startedAt] = [0, '']
-  return (state) => {
-    if (state.StartedAt !== startedAt) [since, startedAt] = [performance.now(), state.StartedAt]
-    return performance.now() - since
-  }
-}
 
 export class ServiceContainer {
   readonly copy: Copy
@@ -71,9 +60,9 @@ export class ServiceContainer {
 
   /** A line for each port that is not where the file wants it, with what it is about: the next start finds yet another. */
   get movedPorts(): readonly { readonly line: string; readonly about: string }[] {
-    const { service, name, number } = this.copy
+    const { service, name } = this.copy
     return this.#ports.flatMap(({ container, host }, at) => {
-      const wanted = number === 1 ? service.ports[at]?.host : undefined
+      const wanted = service.ports[at]?.host
       if (wanted === undefined || wanted === host) return []
       const port = `port ${container} of ${name}`
       return [{ line: `${port} is at ${host} on this host, since ${wanted} is taken`, about: `${port} at ${wanted}` }]

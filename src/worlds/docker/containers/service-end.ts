@@ -9,6 +9,17 @@ export type Inspected = Dockerode.ContainerInspectInfo['State']
 const POLICY_STAYS_MS = 10_000
 /** Of one that was started again after a fault. */
 const MENDED_STAYS_MS = 5_000
+/** One that the engine starts again and again has so long to stay, and one that is not healthy in the end to become so. */
+export const GIVE_UP_MS = 60_000
+
+/** Tells, from one look to the next, for how long the same start has lasted. */
+export function ageing(clock: { now(): number } = performance): (state: Inspected) => number {
+  let [since, startedAt] = [0, '']
+  return (state) => {
+    if (state.StartedAt !== startedAt) [since, startedAt] = [clock.now(), state.StartedAt]
+    return clock.now() - since
+  }
+}
 
 export interface Look {
   readonly state: Inspected
