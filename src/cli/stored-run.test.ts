@@ -8,7 +8,7 @@ import type { RunResult } from '../reporting/result.ts'
 import { passingSample } from '../reporting/sample-result.ts'
 import { formatSchedule } from '../schedule/codec.ts'
 import { headerOf } from './run-directory.ts'
-import { platformBeside, platformOf, readRun } from './stored-run.ts'
+import { platformBeside, platformOf, readRun, runBeside } from './stored-run.ts'
 
 let folder: string
 beforeEach(() => {
@@ -46,6 +46,10 @@ describe('what was run before', () => {
     const ordered = { id: 'c/9', at: 9, source: 'c', seq: 9, kind: 'step.applied', step: 99, does: 'hang' } as const
     killed(undefined, formatLine(ordered))
     await expect(readRun(folder)).rejects.toThrow(/it was worked by hand and killed/)
+    const lacking = put('schedule.json', formatSchedule(schedule))
+    await expect(runBeside(lacking)).rejects.toThrow(/schedule\.json: it was worked by hand and killed/)
+    put('result.json', '')
+    expect(await runBeside(lacking)).toBeUndefined()
   })
 })
 

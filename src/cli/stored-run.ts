@@ -27,6 +27,13 @@ export interface StoredRun {
   readonly judgement?: Judgement
 }
 
+/** What was ordered of a cluster that is up comes into its schedule only at its end. */
+class OrdersLost extends UsageError {
+  constructor(path: string) {
+    super(`${path}: it was worked by hand and killed, so its schedule lacks what was ordered`)
+  }
+}
+
 /**
  * @param path a run's directory, or a result, a history or a schedule
  * @returns undefined where all that there is is a schedule
@@ -44,18 +51,24 @@ export async function readRun(path: string): Promise<StoredRun | undefined> {
   if (!startsAs(file, 'history')) return undefined
   const { header, schedule, events } = await readPartialHistory(file)
   if (events.some((event) => event.kind === 'step.applied' && event.step > schedule.steps.length)) {
-    throw new UsageError(`${path}: it was worked by hand and killed, so its schedule lacks what was ordered`)
+    throw new OrdersLost(path)
   }
   return { ...header, schedule, events }
 }
 
-/** The run in whose directory a schedule is, by its result or else by its history; undefined: neither can be played again. */
+/**
+ * The run in whose directory a schedule is, by its result or else by its history; undefined: neither can be read.
+ * @throws UsageError where the history shows that the schedule is not all that was played
+ */
 export async function runBeside(schedule: string): Promise<StoredRun | undefined> {
   for (const name of ['result.json', 'history.jsonl']) {
     try {
       const run = await readRun(join(dirname(schedule), name))
       if (run) return run
     } catch (error) {
+      // one that has come to write a result, however damaged, has written its whole schedule too
+      if (error instanceof OrdersLost && !existsSync(join(dirname(schedule), 'result.json')))
+        throw new OrdersLost(schedule)
       if (!(error instanceof UsageError)) throw error
     }
   }

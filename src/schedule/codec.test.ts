@@ -42,6 +42,7 @@ describe('schedules as text', () => {
     ['no JSON', '{', /^not JSON .*expected a seatrial schedule$/],
     ['something else', '[]', /expected "seatrial": "schedule"/],
     ['a result', '{"seatrial":"result","version":1}', /is a "result", expected "seatrial": "schedule"/],
+    ['one for services', '{"seatrial":"container-schedule"}', /services of your own.* run --compose /],
     ['a newer version', JSON.stringify({ ...good, version: 2 }), /^version: is 2, expected 1/],
     ['a field that nobody knows', JSON.stringify({ ...good, speed: 1 }), /^top: .*speed/],
     ['a missing field', JSON.stringify({ ...good, seed: undefined }), /^seed: .*expected number/],

@@ -38,6 +38,11 @@ export function parseStoredSchedule(text: string): Schedule {
   const { $schema: _, ...fields } = (typeof raw === 'object' && raw !== null ? raw : {}) as Record<string, unknown>
   const { seatrial, version } = fields
   if (seatrial === 'cluster' && version === 1) return ofCluster(raw)
+  if (seatrial === 'container-schedule') {
+    throw new ScheduleInvalid(
+      'is a schedule for services of your own, expected one for a cluster; seatrial run --compose <file> --workload <folder> plays it',
+    )
+  }
   if (seatrial !== 'schedule') {
     const is = seatrial === undefined ? 'has no field "seatrial"' : `is a ${JSON.stringify(seatrial)}`
     throw new ScheduleInvalid(`${is}, expected "seatrial": "schedule"`)

@@ -4,11 +4,12 @@
 import { basename, dirname, join } from 'node:path'
 import { printableLine } from '../../reporting/printable.ts'
 import { editIn, SCHEDULE } from '../edited-schedule.ts'
-import type { ExitCode } from '../exit.ts'
+import { type ExitCode, UsageError } from '../exit.ts'
 import { inRun, RECORD, runAt, startsAs } from '../run-files.ts'
 import { ownPromises } from '../own-promises.ts'
 import { compare, editNotPlayed, uncompared, whyNotAgain } from '../replayed.ts'
 import { statOf } from '../read-text.ts'
+import { typed } from '../results.ts'
 import { show } from '../show.ts'
 import { findIn } from '../stored-fields.ts'
 import { refuseWithoutItsPromises, restOfHunt } from '../stored-head.ts'
@@ -28,6 +29,12 @@ export async function replayCommand(given: string, options: ReplayOptions): Prom
     return (await import('./run-containers.ts')).replayContainers(stored, options)
   }
   const schedule = isDirectory ? join(path, SCHEDULE) : path
+  // a result that is damaged is told of below
+  if (startsAs(schedule, 'container-schedule') && !(isDirectory && statOf(stored))) {
+    const why = 'there is no result to replay, and a schedule names neither compose files nor a workload'
+    const command = `npx seatrial run --compose <file> --workload <folder> ${typed(schedule)}`
+    throw new UsageError(`${given}: ${why}; to play it: ${command}`)
+  }
   const isOfRun = basename(path) === SCHEDULE
   const isEdited = isOfRun && editIn(dirname(path)) !== undefined
   // a schedule that is not there has no edit, and is not taken for its run either

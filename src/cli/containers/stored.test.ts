@@ -148,6 +148,17 @@ describe('a replay that would be another run', () => {
     await expect(replayCommand(schedule, { world: 'sim' })).rejects.toThrow('--world')
   })
 
+  test.each(['shop/runs/1', 'shop/runs/1/schedule.json', 'copied.json'])(
+    'of %s without a result says so, and how the schedule is played',
+    async (path) => {
+      rmSync(at(RESULT))
+      writeFileSync(at('copied.json'), read('shop/runs/1/schedule.json'))
+      await expect(replayCommand(at(path), {})).rejects.toThrow(
+        /no result.*: npx seatrial run --compose <file> --workload <folder> \S*(?:schedule|copied)\.json/,
+      )
+    },
+  )
+
   test('is refused where it would leave a service out', async () => {
     await expect(replay()).rejects.toThrow(UsageError)
     await expect(replay()).rejects.toThrow(
