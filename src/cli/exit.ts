@@ -1,7 +1,7 @@
 // How a command ends. Exit codes classify: a script can tell a broken promise from a broken harness without reading.
 
 import type { Judgement } from '../invariants/verdict.ts'
-import { printableLine } from '../reporting/printable.ts'
+import { printable, printableLine } from '../reporting/printable.ts'
 
 export const EXIT = {
   holds: 0,
@@ -50,5 +50,5 @@ export function explain(error: unknown): { readonly exit: ExitCode; readonly tex
   if (stackOf(error).includes('uv_cwd'))
     return { exit: EXIT.usage, text: 'the working directory is gone, expected one that is there' }
   const isLacking = error instanceof Error && LACKING.has(error.name)
-  return { exit: EXIT['harness-fault'], text: isLacking ? error.message : stackOf(error) }
+  return { exit: EXIT['harness-fault'], text: isLacking ? printable(error.message) : stackOf(error) }
 }

@@ -7,6 +7,7 @@ import type { Engine } from '../engine/find-engine.ts'
 import { findCredentials, registryOf } from '../images/credentials.ts'
 import { abortable, finish, isPresent, pull } from '../images/registry.ts'
 import { buildContext } from './build-context.ts'
+import { BuildLog } from './build-log.ts'
 import { ServiceFailed } from '../../../containers/service-failed.ts'
 
 type Say = (line: string) => void
@@ -53,6 +54,7 @@ async function fetch(engine: Engine, service: Service, name: string, say: Say): 
 }
 
 async function build(engine: Engine, service: Service, plan: Build, name: string, say: Say): Promise<void> {
+  const log = new BuildLog()
   try {
     say(`building ${name}`)
     const context = await buildContext(plan.context, resolve(plan.context, plan.dockerfile), plan.inline)
@@ -70,9 +72,15 @@ async function build(engine: Engine, service: Service, plan: Build, name: string
       ...(plan.extraHosts.length > 0 && { extrahosts: plan.extraHosts.join(',') }),
       ...(service.platform && { platform: service.platform }),
     })
+    engine.docker.modem.followProgress(
+      stream,
+      () => {},
+      (told: object) => log.add(told),
+    )
     await finish(engine, stream)
   } catch (error) {
-    throw new ServiceFailed(service.name, `its image did not build: ${oneLine(error)} (${service.at})`, error)
+    const why = `its image did not build: ${oneLine(error)} (${service.at})\n${log.ofFailedStep}`
+    throw new ServiceFailed(service.name, why.trimEnd(), error)
   }
 }
 
