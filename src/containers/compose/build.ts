@@ -13,15 +13,14 @@ const READ = /^(?:context|dockerfile|dockerfile_inline|args|target|network|label
 
 export function buildOf(field: Field | undefined, context: Context): Build | undefined {
   if (field === undefined) return undefined
-  if (field.kind === 'text') return { ...PLAIN, context: folderOf(field, context) }
+  if (field.kind === 'text') return { ...PLAIN, ...placesOf(folderOf(field, context), undefined, context) }
   for (const [key, inner] of field.entries()) {
     if (!READ.test(key) && !HARMLESS.test(key)) {
       context.note(inner.place, `${inner.name} is left out: a Dockerfile that needs it will not build`)
     }
   }
   return {
-    context: folderOf(field.get('context') ?? field, context),
-    dockerfile: field.get('dockerfile')?.text() ?? PLAIN.dockerfile,
+    ...placesOf(folderOf(field.get('context') ?? field, context), field.get('dockerfile')?.text(), context),
     inline: field.get('dockerfile_inline')?.text(),
     args: valuesOf(field.get('args'), context),
     target: field.get('target')?.text(),
@@ -32,7 +31,19 @@ export function buildOf(field: Field | undefined, context: Context): Build | und
   }
 }
 
-const PLAIN = { dockerfile: 'Dockerfile', args: {}, labels: {}, extraHosts: [], noCache: false }
+const PLAIN = { args: {}, labels: {}, extraHosts: [], noCache: false }
+
+/** Where there is no `Dockerfile`, `docker build` takes a `dockerfile` too. */
+function placesOf(
+  folder: string,
+  named: string | undefined,
+  { files }: Context,
+): Pick<Build, 'context' | 'dockerfile'> {
+  const usual = named ?? 'Dockerfile'
+  const small = usual.replace(/(?<=^|[\\/])Dockerfile$/, 'dockerfile')
+  const isThere = (name: string): boolean => files.kindOf(files.resolve(folder, name)) === 'file'
+  return { context: folder, dockerfile: !isThere(usual) && isThere(small) ? small : usual }
+}
 
 function folderOf(field: Field, context: Context): string {
   const text = field.text('a folder')

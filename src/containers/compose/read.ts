@@ -7,7 +7,7 @@ import { noteUnknownAtTop } from './left-out.ts'
 import { linksOf, withAliases } from './links.ts'
 import { load, nameIn, variablesIn } from './load.ts'
 import { ordered } from './order.ts'
-import type { Project, Service } from './project.ts'
+import { namesOfCopies, type Project, type Service } from './project.ts'
 import { networksOf, volumesOf } from './resources.ts'
 import { serviceOf } from './service.ts'
 import { ComposeInvalid } from './tree.ts'
@@ -81,7 +81,17 @@ function servicesOf(root: Field, profiles: readonly string[], context: Context):
   if (!enabled.some(({ copies }) => copies > 0)) {
     return all.refuse('has none that runs: look at their profiles and replicas')
   }
+  refuseNamesakes(enabled, all)
   return ordered(withAliases(enabled, links, context), all)
+}
+
+/** Faults, logs and other services go by one name, and would take one of the two for both. */
+function refuseNamesakes(services: readonly Service[], all: Field): void {
+  const started = services.filter(({ copies }) => copies > 0)
+  for (const { name } of started) {
+    const other = started.find((each) => each.name !== name && namesOfCopies(each).includes(name))
+    if (other) (all.get(name) ?? all).refuse(`is also the name of a replica of ${other.name}: rename one of the two`)
+  }
 }
 
 /** As Compose makes a name of any text. */

@@ -50,3 +50,21 @@ test('a folder that is to be labelled, and not to be made, has to be there', () 
   expect(() => service(lines)).toThrow('source is "x", expected a path that is there')
   expect(service(lines, { '/shop/x': '' })?.mounts).toMatchObject([{ options: ['z'] }])
 })
+
+test('a service may not be called as a replica of another one is', () => {
+  const beside = (other: string) => () => project(`services:\n  a: { image: i, scale: 2 }\n  ${other}`)
+  expect(beside('a-2: { image: i }')).toThrow('line 3: services.a-2 is also the name of a replica of a')
+  expect(beside('a-1: { image: i, scale: 2 }')).toThrow('services.a-1 is also the name of a replica of a')
+  expect(beside('a-3: { image: i }')).not.toThrow()
+  expect(beside('a-1: { image: i, scale: 0 }')).not.toThrow()
+})
+
+test.each([
+  ['build: app', ['dockerfile'], 'dockerfile'],
+  ['build: { context: app }', ['dockerfile'], 'dockerfile'],
+  ['build: app', ['dockerfile', 'Dockerfile'], 'Dockerfile'],
+  ['build: { context: app, dockerfile: Other }', ['dockerfile'], 'Other'],
+])('%s among %j is built by %s', (lines, names, dockerfile) => {
+  const files = Object.fromEntries(names.map((name) => [`/shop/app/${name}`, '']))
+  expect(service(lines, files)?.build).toMatchObject({ dockerfile })
+})
