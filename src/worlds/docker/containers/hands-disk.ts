@@ -70,7 +70,7 @@ fill() {
   if ! said=$(touch "$in/.seatrial-full" 2>&1); then echo "takes no file: \${said##*: }"; return 1; fi
   exec 4>"$in/.seatrial-full"; rm "$in/.seatrial-full"
   cat /dev/zero >&4 2>/dev/null
-  # whatever the container deletes is taken too
+  # whatever the container frees is taken too, unless it writes there first
   { trap exit TERM; while sleep 0.2 && kill -0 $$; do cat /dev/zero >&4; done; } >/dev/null 2>&1 &
   refills=$!
   take
