@@ -109,7 +109,7 @@ export function refuse(name: string, found: Wrong | undefined, caller: Callable)
 
 /** Of what a function has returned, which no stack shows any more. */
 export const returnedWrong = (what: string, { path, why }: Wrong): string =>
-  `${path === '' ? what : `its ${path.slice(1)}`} ${why}`
+  `${path === '' ? what : `its ${path.replace(/^\./, '')}`} ${why}`
 
 /** The same function, which throws at a wrong argument while the stack still has the caller's line. */
 export function checked<Call extends Callable>(call: Call, parameters: Shapes): Call {

@@ -22,7 +22,7 @@ const compare = (operand: Shape): Shape =>
     operand,
   })
 const [OF_TEXTS, OF_NUMBERS] = [compare(TEXT), compare(is('a number', (value) => typeof value === 'number'))]
-const COMPARES = listOf((value) => {
+export const COMPARES = listOf((value) => {
   const target = fieldOf(value, 'target')
   return target === 'value' || target === 'lease' ? OF_TEXTS(value) : OF_NUMBERS(value)
 })

@@ -16,6 +16,7 @@ import {
   wrong,
   wrongAmong,
 } from '../../runtime/shapes.ts'
+import { COMPARES } from '../../store/checked-calls.ts'
 import type { EngineRules } from '../../updates/engine/config.ts'
 import type { ServerRules } from '../../updates/server/rules.ts'
 import { returned } from './failures.ts'
@@ -57,20 +58,7 @@ const REASONS: Shape = (value) =>
     ? wrongAmong(value as object, TEXT)
     : wrong(value, "a text for each machine, as { m0: 'no room' }")
 
-const guardOf = (operand: Shape): Shape =>
-  fields({
-    key: TEXT,
-    target: oneOf('create-revision', 'mod-revision', 'version', 'value', 'lease'),
-    relation: oneOf('=', '!=', '>', '<'),
-    operand,
-  })
-const [OF_TEXTS, OF_NUMBERS] = [guardOf(TEXT), guardOf(is('a number', Number.isFinite))]
-const GUARDS = fields({
-  guards: listOf((value) => {
-    const target = fieldOf(value, 'target')
-    return target === 'value' || target === 'lease' ? OF_TEXTS(value) : OF_NUMBERS(value)
-  }),
-})
+const GUARDS = fields({ guards: COMPARES })
 
 type Rule = keyof EngineRules | keyof ServerRules | keyof FleetEngineRules
 type Check = (value: unknown, given: readonly unknown[]) => ReturnType<Shape>
