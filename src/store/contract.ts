@@ -110,6 +110,11 @@ export interface NextLook {
   readonly concerns: (value: string | undefined, key: string) => boolean
 }
 
+/** A look at whether a watch still tells what happens: one at a member whose disk has stalled is silent, and does not end. */
+export interface NextLookAtWatch extends Pick<NextLook, 'kind' | 'everyMs' | 'firstMs'> {
+  readonly watch: WatchId
+}
+
 export type StoreRequest =
   | Range
   | Put
@@ -123,6 +128,7 @@ export type StoreRequest =
   | { readonly kind: 'lease-keep-alive'; readonly lease: LeaseId }
   | DelegateLease
   | NextLook
+  | NextLookAtWatch
   | { readonly kind: 'lease-revoke'; readonly lease: LeaseId }
   | { readonly kind: 'lease-time-to-live'; readonly lease: LeaseId }
 
@@ -277,6 +283,10 @@ export const leaseDelegate = (request: Omit<DelegateLease, 'kind'>): StoreCall<n
  */
 export const nextLook = (request: Omit<NextLook, 'kind'>): StoreCall<() => number> =>
   call({ kind: 'next-look', ...request }, {})
+
+/** The same for a watch. The simulation does not answer for as long as its member keeps up. */
+export const nextLookAtWatch = (id: WatchId, everyMs: number): StoreCall<() => number> =>
+  call({ kind: 'next-look', watch: id, everyMs }, {})
 
 /** Ends a lease and deletes the keys attached to it. */
 export const leaseRevoke = (lease: LeaseId, options: CallOptions = {}): StoreCall<void> =>

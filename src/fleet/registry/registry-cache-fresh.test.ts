@@ -41,7 +41,7 @@ describe('a fresh snapshot', () => {
     const fresh = t.fresh()
     t.pass(50)
     expect(fresh.outcome).toEqual({ kind: 'ok', value: t.cache.snapshot })
-    expect(t.kinds()).toEqual(['range', 'watch', 'range', 'progress'])
+    expect(t.kinds()).toEqual(['range', 'watch', 'next-look', 'range', 'progress'])
     t.fresh()
     t.pass(50)
     expect(t.kinds().at(-1)).toBe('range') // nothing has happened since
@@ -63,6 +63,24 @@ describe('a fresh snapshot', () => {
     t.pass(100)
     expect(fresh.outcome).toMatchObject({ kind: 'ok' })
     expect(t.cache.snapshot?.jobs.size).toBe(1)
+  })
+
+  test.each(['stall', 'defragment'] as const)('is taken unasked where the watched member falls silent: %s', (how) => {
+    const t = cached()
+    t.start()
+    t.cluster.maintenance[how](t.follower)
+    t.pass(60_000)
+    t.write(objectOf('a.service'))
+    t.pass(4 * CALL_MS)
+    expect(t.cache.snapshot?.jobs.size).toBe(1)
+  })
+
+  test('is not taken unasked while the watched member keeps up', () => {
+    const t = cached()
+    t.start()
+    const scheduled = t.scheduled()
+    t.pass(60_000)
+    expect(t.scheduled()).toBe(scheduled)
   })
 
   test('is refused while the store is away', () => {

@@ -22,7 +22,7 @@ describe('a cache of the registry', () => {
     t.write(target('a.service', 'm0'))
     t.pass(50)
     expect(t.cache.snapshot?.jobs.get('a.service')?.target).toBe('m0')
-    expect(t.kinds()).toEqual(['range', 'watch'])
+    expect(t.kinds()).toEqual(['range', 'watch', 'next-look'])
   })
 
   test('of an empty registry is an empty one', () => {

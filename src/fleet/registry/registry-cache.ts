@@ -3,11 +3,32 @@
 // never a gap; historically it began anew from the present, a second later, and what happened in between was missed
 // (coreos/fleet #1362). What the store has forgotten by then is read afresh.
 //
+// A member whose disk has stalled keeps its watches open and tells them nothing. So the watch is held against a read from time
+// to time, and one that is behind is begun again at the member that answered.
+//
 // While the watch is lost the snapshot stands, and grows old: whoever writes guards with the revisions in it.
 
 import { type Company, Mailbox, type Outlook } from '../../runtime/mailbox.ts'
-import { ok, type Outcome, type Program, receive, send, unknown } from '../../runtime/operation.ts'
-import { cancelWatch, range, watch, type WatchEvent, type WatchMessage } from '../../store/contract.ts'
+import {
+  cancel,
+  ok,
+  type Outcome,
+  type Program,
+  receive,
+  receiveUntil,
+  send,
+  spawn,
+  unknown,
+} from '../../runtime/operation.ts'
+import {
+  cancelWatch,
+  nextLookAtWatch,
+  range,
+  watch,
+  type WatchEvent,
+  type WatchId,
+  type WatchMessage,
+} from '../../store/contract.ts'
 import { BackOff } from '../session/back-off.ts'
 import type { FleetTuning } from '../config.ts'
 import type { ReadUnit } from '../read-unit.ts'
@@ -39,6 +60,9 @@ const WATCHED = { key: PREFIX, rangeEnd: STATES } as const
 
 const LEAST_WAIT_MS = 100
 const MOST_WAIT_MS = 3000
+
+/** From one look at the watch to the next, in time-outs of a call. */
+const CALLS_BETWEEN_LOOKS = 2
 
 /** A cache of the registry. It knows nothing before its `run` has read it. */
 export const openRegistryCache = (config: RegistryCacheConfig): RegistryCache => new WatchedCache(config)
@@ -136,10 +160,21 @@ class WatchedCache implements RegistryCache {
     const made = yield* watch(request, { withinMs: this.#config.callTimeoutMs })
     if (made.kind !== 'ok') return false
     this.#progress.watch = made.value
+    const looks = yield* spawn('look at the watch', this.#lookAt(made.value))
     const heard = yield* this.#hear(mailbox)
+    yield* cancel(looks)
     this.#progress.watch = undefined
     yield* cancelWatch(made.value)
     return heard
+  }
+
+  *#lookAt(watched: WatchId): Program<void> {
+    for (;;) {
+      const due = yield* nextLookAtWatch(watched, CALLS_BETWEEN_LOOKS * this.#config.callTimeoutMs)
+      if (due.kind !== 'ok') return
+      yield* receiveUntil(new Mailbox(), due.value)
+      yield* this.#fresh()
+    }
   }
 
   *#hear(mailbox: Mailbox<WatchMessage>): Program<boolean> {

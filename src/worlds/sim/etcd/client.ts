@@ -11,6 +11,7 @@ import { DeadlinesByDelay } from './deadlines.ts'
 import type { DelegatedLeases } from './delegated-leases.ts'
 import type { Member } from './member.ts'
 import type { Server } from './server.ts'
+import type { WatchLooks } from './watch-looks.ts'
 import type { Watches } from './watches.ts'
 
 export interface ClientParts {
@@ -22,6 +23,7 @@ export interface ClientParts {
   readonly watches: Watches
   readonly delegated: DelegatedLeases
   readonly looks: (request: NextLook) => () => number
+  readonly watchLooks: WatchLooks
   readonly find: (member: string) => Member | undefined
 }
 
@@ -40,6 +42,7 @@ export function clientPort({
   watches,
   delegated,
   looks,
+  watchLooks,
   find,
 }: ClientParts): Port {
   return (envelope: unknown, reply: Reply): void => {
@@ -54,7 +57,8 @@ export function clientPort({
       return
     }
     if (request.kind === 'next-look') {
-      reply.answer(ok(looks(request)))
+      if ('watch' in request) watchLooks.take(request, reply)
+      else reply.answer(ok(looks(request)))
       return
     }
     const asked = request.kind === 'progress' ? watches.get(request.watch)?.member : undefined

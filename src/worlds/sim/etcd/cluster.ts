@@ -6,7 +6,7 @@
 //   election.ts  who leads                             leases.ts       the clocks of leases
 //   watches.ts, news-line.ts   streams of events       command.ts      what an entry of the log does
 //   delegated-leases.ts   leases that ports keep alive          races.ts        what is a matter of who is quicker
-//   looks.ts     when idle programs look again           observer.ts     what the world is told
+//   looks.ts, watch-looks.ts   when idle programs look again    observer.ts     what the world is told
 //   maintenance.ts  what operators do to members; begin there for quota.ts, backend.ts, replacements.ts
 
 import type { Port } from '../../../runtime/host.ts'
@@ -28,6 +28,7 @@ import { type ClusterObserver, type Standing, tellChanges } from './observer.ts'
 import { Races } from './races.ts'
 import { Replication } from './replication.ts'
 import { Server } from './server.ts'
+import { WatchLooks } from './watch-looks.ts'
 import { Watches } from './watches.ts'
 
 export interface ClusterTuning {
@@ -71,6 +72,7 @@ export class SimCluster {
   readonly #leases: Leases
   readonly delegated: DelegatedLeases
   readonly #watches: Watches
+  readonly #watchLooks: WatchLooks
   readonly #server: Server
   readonly #timeouts: DeadlinesByDelay<StoreCall>
   #told: Standing
@@ -95,6 +97,7 @@ export class SimCluster {
       this.topologyChanged(),
     )
     this.#watches = new Watches(kernel, timers, network, this.#races)
+    this.#watchLooks = new WatchLooks(timers, this.#watches)
     this.#server = new Server(
       timers,
       network,
@@ -170,6 +173,7 @@ export class SimCluster {
   /** To be called after every cut and mend of a link: nothing is looked at in between. */
   topologyChanged(): void {
     this.#watches.topologyChanged()
+    this.#watchLooks.review()
     this.#election.review()
     this.#connect()
     this.#tell()
@@ -224,6 +228,7 @@ export class SimCluster {
       watches: this.#watches,
       delegated: this.delegated,
       looks: (request) => this.#replication.looks.nextAt(request, this.#timers),
+      watchLooks: this.#watchLooks,
       find: (name) => this.#members.find((member) => member.name === name),
     })
   }
