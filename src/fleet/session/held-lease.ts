@@ -10,6 +10,7 @@ import {
   type LeaseId,
   leaseKeepAlive,
   leaseRevoke,
+  leaseTimeToLive,
 } from '../../store/contract.ts'
 
 /** Asks for a lease. Undefined: none was granted, or the answer was lost: then the lease expires unused. */
@@ -36,6 +37,9 @@ export function* ensureLease(holder: LeaseHolder, ttlSeconds: number): Program<v
 /**
  * Keeps a lease alive, and returns when the store has said that there is no such lease. It asks every third of the
  * lifetime; where no answer came, again after a twelfth, so that one lost answer does not cost the lease.
+ *
+ * Keep-alives may arrive whose answers are lost. A holder that can no longer count on its lease would then keep it from everybody
+ * else for ever: so from then on it sends another one only when the store has been heard again.
  * @param callTimeoutMs the longest that one call waits; it waits a sixth of the lifetime at most
  * @param prolonged called after each success, with how long the lease would have been valid still, in milliseconds
  * @param ttlMs the lifetime that its holder goes by, where that is less than the store has granted
@@ -50,11 +54,13 @@ export function* keepLease(
   const withinMs = Math.min(callTimeoutMs, Math.ceil(ttlMs / 6))
   const everyMs = Math.ceil(ttlMs / 3)
   let dueAt = Math.ceil(lease.validUntil() - lease.ttlMs + ttlMs / 3)
-  for (;;) {
+  for (let isInDoubt = false; ;) {
     yield* sleepUntil(dueAt)
+    while (isInDoubt && !(yield* isHeard(id, withinMs))) yield* sleep(Math.ceil(ttlMs / 12))
     const askedAt = yield* now()
     const answer = yield* leaseKeepAlive(id, { withinMs })
     const answeredAt = yield* now()
+    isInDoubt = answer.kind === 'unknown' && lease.validUntil() <= answeredAt
     if (answer.kind === 'ok') {
       const leftMs = lease.validUntil() - answeredAt
       lease.ttlMs = 1000 * answer.value.ttlSeconds // whoever has only remembered the lease did not know
@@ -68,6 +74,12 @@ export function* keepLease(
       dueAt = Math.ceil(answeredAt + ttlMs / 12)
     }
   }
+}
+
+/** Whether the store answers a question about the lease, which does not prolong it. */
+function* isHeard(id: LeaseId, withinMs: number): Program<boolean> {
+  const answer = yield* leaseTimeToLive(id, { withinMs })
+  return answer.kind === 'ok' || isGone(answer)
 }
 
 /** Ends a lease, and with it the keys that hang on it. False: the store did not confirm it within `withinMs` milliseconds. */
