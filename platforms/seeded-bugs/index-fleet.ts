@@ -32,6 +32,7 @@ import metadataReplaced from './metadata-replaced.ts'
 import notReloaded from './not-reloaded.ts'
 import placedOnLost from './placed-on-lost.ts'
 import purgesWhenCutOff from './purges-when-cut-off.ts'
+import renewsWhileDeaf from './renews-while-deaf.ts'
 import replacesMovesReplacer from './replaces-moves-replacer.ts'
 import rebootsWithoutStopping from './reboots-without-stopping.ts'
 import requirementStopped from './requirement-stopped.ts'
@@ -39,6 +40,7 @@ import neededNeverStopped from './needed-never-stopped.ts'
 import runAgainAfterCrash from './run-again-after-crash.ts'
 import runningSetForgotten from './running-set-forgotten.ts'
 import scheduleLeftBehind from './schedule-left-behind.ts'
+import silentWatchTrusted from './silent-watch-trusted.ts'
 import specifierShared from './specifier-shared.ts'
 import staleList from './stale-list.ts'
 import startChecksOwnConflicts from './start-checks-own-conflicts.ts'
@@ -412,5 +414,19 @@ export const seededFleet: readonly SeededBug[] = [
     caughtBy: 'one-leader',
     seenIn: 'coreos/fleet PR #1263: until then any worker could come to lead',
     atMostSteps: 0,
+  }),
+  ofFleet({
+    platform: silentWatchTrusted,
+    caughtBy: 'minority-tolerated',
+    seenIn: 'etcd-io/etcd #16276: a member with a stalled disk kept its watches, and caches on them grew old',
+    withinRuns: 4_000,
+    atMostSteps: 3,
+  }),
+  ofFleet({
+    platform: renewsWhileDeaf,
+    caughtBy: 'minority-tolerated',
+    seenIn: 'cockroachdb/cockroach #92089: behind a one-way partition a node kept its lease, and could not use it',
+    withinRuns: 4_000,
+    atMostSteps: 2,
   }),
 ]

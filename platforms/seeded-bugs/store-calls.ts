@@ -2,6 +2,7 @@
 // way, and with them those of every program that it starts.
 
 import type { RegistryCache } from '../../src/fleet/registry/cache.ts'
+import type { Session } from '../../src/fleet/session/session.ts'
 import { Call, FirstOf, type Operation, type Program, Spawn } from '../../src/runtime/operation.ts'
 import { STORE_PORT, type StoreEnvelope, type StoreRequest } from '../../src/store/contract.ts'
 
@@ -30,6 +31,19 @@ export const withCacheCalls = (cache: RegistryCache, change: Change): RegistryCa
   subscribe: cache.subscribe,
   fresh: () => withStoreCalls(cache.fresh(), change),
   run: () => withStoreCalls(cache.run(), change),
+})
+
+/** A session whose requests are changed so, until it is left. */
+export const withSessionCalls = (session: Session, change: Change): Session => ({
+  get lease() {
+    return session.lease
+  },
+  get validUntil() {
+    return session.validUntil
+  },
+  subscribe: (mailbox, marginMs) => session.subscribe(mailbox, marginMs),
+  run: () => withStoreCalls(session.run(), change),
+  leave: () => session.leave(),
 })
 
 function changed(operation: Operation<unknown>, change: Change): Operation<unknown> {

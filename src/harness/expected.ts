@@ -3,7 +3,7 @@
 import { UnitFileInvalid } from '../fleet/unit-file/parse.ts'
 import { serialiseUnitFile } from '../fleet/unit-file/serialise.ts'
 import { parseTypedUnitFile } from '../fleet/unit-file/typed.ts'
-import type { AskedOfLock, BroughtFile, Expected, WantedState } from '../invariants/history/expected.ts'
+import type { AskedOfLock, BroughtFile, Expected, TakenOut, WantedState } from '../invariants/history/expected.ts'
 import { readByJudge } from '../invariants/rules/requirements.ts'
 import { FLEETLOCK_HOST, machineOf, registeredAs, type Topology, UPDATES_HOST } from '../machine/topology.ts'
 import type { Schedule, Step } from '../schedule/schedule.ts'
@@ -33,6 +33,7 @@ export function expectedOf({ topology, steps, expect }: Schedule): Expected {
     releases: byNumber(steps, askedOfReleases),
     locks: byNumber(steps, (step) => askedOfLock(step, topology)),
     hungServers: byNumber(steps, hungServer),
+    outages: byNumber(steps, takenOut),
     slowWatches: byNumber(steps, (step) => (step.do === 'slow-watches' ? step.machine : undefined)),
     lingersMs: byNumber(steps, (step) => (step.do === 'lose-answer' ? (step.lateMs ?? step.heldMs) : undefined)),
     revokes: byNumber(steps, (step) =>
@@ -66,6 +67,21 @@ function askedOfLock(step: Step, topology: Topology): AskedOfLock | undefined {
 function hungServer(step: Step): string | undefined {
   if (!('how' in step) || step.how !== 'hung') return undefined
   return step.do === 'impair-fleetlock' ? FLEETLOCK_HOST : UPDATES_HOST
+}
+
+function takenOut(step: Step): TakenOut | undefined {
+  if (step.do === 'hang' || step.do === 'power-cut') return { machine: step.machine, what: 'machine' }
+  if (
+    step.do === 'kill-member' ||
+    step.do === 'stall-fsync' ||
+    (step.do === 'isolate-member' && step.peer === undefined)
+  ) {
+    return { machine: step.machine, what: 'member' }
+  }
+  if ((step.do === 'cut' && step.member === undefined) || (step.do === 'crash-daemon' && step.daemon === 'fleet')) {
+    return { machine: step.machine, what: 'fleet' }
+  }
+  return undefined
 }
 
 function wantedState(step: Step): WantedState | undefined {

@@ -131,6 +131,7 @@ const BEGINS_WITH: Readonly<Record<string, Is>> = {
   'updates-succeed': kind('update.installed', 'update.failed', 'update.refused'),
   'denied-with-reason': kind('update.checked'),
   'units-at-once': (event) => event.at > 0,
+  'minority-tolerated': kind('step.applied'),
   'written-once': written(() => true),
   'put-to-the-test': kind('step.applied'),
 }

@@ -43,6 +43,7 @@ import { leavesInOrder } from './fleet/leaves-in-order.ts'
 import { machinesComeUp } from './machines-come-up.ts'
 import { machinesKnown } from './updates/machines-known.ts'
 import { metadataKept } from './fleet/metadata-kept.ts'
+import { minorityTolerated } from './fleet/minority-tolerated.ts'
 import { movedWithReason } from './fleet/moved-with-reason.ts'
 import { memberServesFirst } from './locks/member-serves-first.ts'
 import { neverAllRebooting } from './locks/never-all-rebooting.ts'
@@ -206,6 +207,7 @@ export const invariants: readonly Invariant[] = [
   releasesAccepted,
   deniedWithReason,
   unitsAtOnce,
+  minorityTolerated,
   writtenOnce,
   noBusyLoop,
   putToTheTest,

@@ -95,6 +95,20 @@ export function fleetAtRestMs({ callTimeoutMs, fleet }: Tuning): number {
   return 4 * callTimeoutMs + engineIntervalMs + agentIntervalMs + stopTimeoutMs
 }
 
+/** By then a client has found out that a member is silent: it probes its connections (gRPC's keep-alive). */
+const PROBED_WITHIN_MS = 10_000
+
+/**
+ * So long after a machine or a member went silent, the others have turned away from it: their connections to it have ended, its
+ * sessions have run out, it was given up, and another engine leads.
+ */
+export function gotOverMs({ callTimeoutMs, electionMs, fleet }: Tuning): number {
+  // etcd grants no lease that is shorter than one and a half elections
+  const lifeMs = (seconds = 0): number => 1_000 * Math.max(seconds, Math.ceil((1.5 * electionMs) / 1_000))
+  // who hears no answers sends keep-alives for one lifetime; its lease lasts for another, and it is given up after a third
+  return PROBED_WITHIN_MS + 3 * lifeMs(fleet?.ttlSeconds) + lifeMs(fleet?.engineTtlSeconds) + 4 * callTimeoutMs
+}
+
 /** The times of updates. */
 export interface UpdateTuning {
   /** See updates/engine/check-schedule.ts. */

@@ -28,6 +28,7 @@ import { atPace, edgesOf, pacedFor } from './own-times.ts'
 import { keptClosed } from './regrouped-arbitrary.ts'
 import { asCalmDay, calmOpening, withOrdersOneByOne } from './one-by-one-arbitrary.ts'
 import { asRollingReboot } from './rolling-reboot-arbitrary.ts'
+import { asRounds } from './rounds-arbitrary.ts'
 import { withSameId } from './same-id-arbitrary.ts'
 import { withSmallPages } from './small-pages-arbitrary.ts'
 import type { Schedule, Step } from './schedule.ts'
@@ -124,8 +125,11 @@ function schedulesOf(options: ScheduleOptions): fc.Arbitrary<Schedule> {
     topology ? plain : fc.oneof({ weight: oneIn - 1, arbitrary: plain }, { weight: 1, arbitrary: plain.chain(policed) })
   // it brings units of ours, and nobody has asked for few steps
   const mayRoll = units === SAMPLE_UNITS && maxSteps === undefined
+  const isFixed = options.tuning !== undefined
   const continued = (schedule: Schedule): Schedule =>
-    (mayRoll && asRollingReboot(schedule)) || withLateChanges(schedule)
+    (mayRoll && asRollingReboot(schedule)) ||
+    (maxSteps === undefined && asRounds(schedule, isFixed)) ||
+    withLateChanges(schedule)
   const seeded = (setting: Setting, drawn: fc.Arbitrary<readonly Step[]>, goOn = continued): fc.Arbitrary<Schedule> =>
     fc.tuple(SEEDS, drawn).map(([seed, steps]) => {
       const schedule = { seatrial: 'schedule' as const, version: 1 as const, seed, ...setting, steps }
@@ -142,7 +146,6 @@ function schedulesOf(options: ScheduleOptions): fc.Arbitrary<Schedule> {
   const barrages = clusters(6).chain((setting) =>
     seeded(setting, barrageArbitrary(setting, units) ?? storiesOn(setting)),
   )
-  const isFixed = options.tuning !== undefined
   const storms = fc
     .oneof({ weight: 3, arbitrary: stories }, { weight: 2, arbitrary: fc.noBias(barrages) })
     .map((schedule) => withOrdersOneByOne(schedule, isFixed))

@@ -7,13 +7,14 @@ import { cluster } from './arbitrary.ts'
 import { fleetTimes, inZones } from './fleet-arbitrary.ts'
 import { isFault } from './kinds.ts'
 import { asCalmDay, withOrdersOneByOne } from './one-by-one-arbitrary.ts'
+import { outageIn } from './outage-arbitrary.ts'
 import type { Schedule, Step } from './schedule.ts'
 
 const FILE = '[Service]\nExecStart=/usr/bin/app\n'
 const START: Step = { when: { at: 0 }, do: 'start-unit', machine: 'm0', unit: 'db.service', file: FILE }
 
-const schedules = (steps: readonly Step[], stormMs = QUICK.stormMs): readonly Schedule[] =>
-  Array.from({ length: 90 }, (_, seed) => ({
+const schedules = (steps: readonly Step[], stormMs = QUICK.stormMs, length = 90): readonly Schedule[] =>
+  Array.from({ length }, (_, seed) => ({
     ...({ seatrial: 'schedule', version: 1, seed } as const),
     topology: inZones(cluster({ both: 3 }), [], new Map()),
     tuning: { ...fleetTimes(QUICK), stormMs },
@@ -27,19 +28,21 @@ const instantsOf = ({ steps }: Schedule): readonly number[] => [
   ...new Set(steps.slice(1).map(({ when }) => ('at' in when ? when.at : NaN))),
 ]
 
+const hasMishaps = (schedule: Schedule): boolean => outageIn(schedule) === undefined
+
 const ordered = withOrders(schedules([START]), false)
 
 test('about a quarter of the storms get orders at seven instants, all within their storm', () => {
   expect(ordered.length).toBeGreaterThan(15)
   expect(ordered.length).toBeLessThan(30)
   for (const each of ordered) {
-    expect(instantsOf(each)).toHaveLength(7)
+    expect(instantsOf(each)).toHaveLength(hasMishaps(each) ? 7 : 8) // an outage begins before the first
     expect(Math.max(...instantsOf(each))).toBeLessThan(each.tuning.stormMs)
   }
 })
 
 test('every kind of order is given, another file and each mishap too', () => {
-  const steps = ordered.flatMap((each) => each.steps.slice(1))
+  const steps = ordered.filter(hasMishaps).flatMap((each) => each.steps.slice(1))
   const verbs = ['start', 'load', 'stop', 'unload', 'destroy', 'submit'].map((verb) => `${verb}-unit`)
   expect(new Set(steps.map((step) => step.do))).toEqual(
     new Set([...verbs, 'ask-reboot', 'set-metadata', 'crash-daemon', 'lose-answer']),
@@ -76,10 +79,23 @@ test("times of one's own stay, with as many orders as they have room for", () =>
 })
 
 test('on a calm day the orders begin as soon as the units have had their time', () => {
-  for (const opening of schedules([START])) {
+  for (const opening of schedules([START]).filter(hasMishaps)) {
     const instants = instantsOf(asCalmDay(opening, false))
     expect(instants).toHaveLength(7)
     expect(instants[0]).toBeLessThan(8 * QUICK.callTimeoutMs)
+  }
+})
+
+test('now and then one outage of any kind lasts through all orders, which are judged during it', () => {
+  const days = schedules([START], QUICK.stormMs, 300).filter((each) => !hasMishaps(each))
+  const byKind = Map.groupBy(days, (each) => outageIn(each)?.do)
+  expect(byKind.size).toBe(7)
+  for (const [opening] of byKind.values()) {
+    const day = asCalmDay(opening as Schedule, false)
+    expect(day.steps.filter(isFault)).toHaveLength(1)
+    const { invariants } = runTrialNow(simWorld, day, reference).judgement
+    const { verdict } = invariants.find(({ id }) => id === 'minority-tolerated') ?? {}
+    expect(verdict?.kind === 'holds' && verdict.judged).toBeGreaterThanOrEqual(14)
   }
 })
 

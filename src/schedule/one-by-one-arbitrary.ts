@@ -2,7 +2,7 @@
 //
 // Amid faults an order is soon overtaken, and nobody can say whether it was obeyed; and whoever gave up after a failed try is woken by
 // the next change. Here each order is judged by itself, with one mishap at most. After a storm it also shows what programs have
-// kept wrongly, which nobody sees until they are asked for something again.
+// kept wrongly, which nobody sees until they are asked for something again. Now and then one outage lasts through all of them instead.
 
 import fc from 'fast-check'
 import { reboots } from '../actions/ask-reboot.ts'
@@ -11,9 +11,10 @@ import { fewIn, nextVersionOf, type UnitPool } from '../actions/unit-pool.ts'
 import type { DrawnUnit } from '../actions/units-arbitrary.ts'
 import type { Setting } from '../machine/setting.ts'
 import { firstFleetOf, membersOf } from '../machine/topology.ts'
-import { fleetAtRestMs } from '../machine/tuning.ts'
+import { fleetAtRestMs, gotOverMs } from '../machine/tuning.ts'
 import { below, numbersFrom, pickingBy, scattered } from './chance.ts'
 import { FEW_MACHINES } from './few-machines.ts'
+import { type Outage, outageIn, spares } from './outage-arbitrary.ts'
 import type { Operation, Schedule, Step } from './schedule.ts'
 import { RESTART_MS } from './ways.ts'
 import { unitsOf } from './with-units.ts'
@@ -51,15 +52,18 @@ const spanMs = ({ tuning }: Setting, hasMishap: boolean): number =>
 
 function ordered(schedule: Schedule, from: number, isFixed: boolean): Schedule {
   const { tuning, seed } = schedule
+  const overAt = from + gotOverMs(tuning) + spanMs(schedule, true)
+  const outage = isFixed && overAt >= tuning.stormMs ? undefined : outageIn(schedule)
   const operator = new Operator(schedule, scattered(seed) + 113)
   const steps: Step[] = []
-  let at = from
+  let at = outage ? overAt : from
   for (let given = 0; given < ORDERS && (!isFixed || at < tuning.stormMs); given++) {
-    const together = operator.next()
+    const together = outage ? operator.nextWithout(outage) : operator.next()
     steps.push(...together.map((step) => ({ when: { at }, ...step })))
     at += spanMs(schedule, together.length > 1)
   }
   if (steps.length === 0) return schedule
+  if (outage) steps.unshift({ when: { at: from }, ...outage, forMs: at - from })
   const stormMs = isFixed ? tuning.stormMs : Math.max(tuning.stormMs, at)
   return { ...schedule, tuning: { ...tuning, stormMs }, steps: [...schedule.steps, ...steps] }
 }
@@ -106,6 +110,13 @@ class Operator {
     // who hears nothing for a while learns the outcome of both, and not the way there
     const other = this.#nextUnit()
     return [...this.#mishap(machine), order, ...(other && other !== unit ? [this.#aboutUnit(other, machine)] : [])]
+  }
+
+  /** An order through a machine that the outage spares. Nothing else goes wrong. */
+  nextWithout(outage: Outage): readonly Operation[] {
+    const spared = firstFleetOf(this.#schedule.topology).filter((id) => spares(outage, id))
+    const [unit, machine] = [this.#nextUnit(), this.#oneOf(spared)]
+    return unit === undefined || machine === undefined ? [] : [this.#aboutUnit(unit, machine)]
   }
 
   /** Those that are down come more often. Else soon few would run, and none would meet another. */

@@ -30,11 +30,23 @@ export interface QuietMoment {
 /** Looking at a whole fleet costs something, and a long history has many quiet moments. */
 const MOST_LOOKS = 12
 
-export const quietMomentsOf = memoised((view): readonly QuietMoment[] => {
+/** Those at which nothing disturbed the cluster. */
+export const quietMomentsOf = memoised((view): readonly QuietMoment[] =>
+  quietMoments(view, (from, until) => isCalm(view, from, until)),
+)
+
+/**
+ * @param isFair whether nothing kept the fleet from its work between two instants
+ * @param lost a machine that is out then, and does none of it
+ */
+export function quietMoments(
+  view: View,
+  isFair: (from: number, until: number) => boolean,
+  lost?: MachineId,
+): readonly QuietMoment[] {
   if (!hasFleet(view.topology)) return []
   const waitMs = fleetAtRestMs(view.tuning)
-  const wasCalm = (since: number, until: number): boolean =>
-    until - since >= waitMs && isCalm(view, until - waitMs, until)
+  const wasCalm = (since: number, until: number): boolean => until - since >= waitMs && isFair(until - waitMs, until)
   // the next event is often a fault, which counts from a moment before it is told
   const hadItsTime = (since: number, until: number): boolean =>
     wasCalm(since, until) || wasCalm(since, until - view.tuning.callTimeoutMs - 1)
@@ -49,7 +61,8 @@ export const quietMomentsOf = memoised((view): readonly QuietMoment[] => {
       isSeen = true
       registry.at = since
       const { snapshot } = registry
-      const pending = state.firstPending((machine) => off.has(machine)) ?? misplaced(view, snapshot, state)
+      const pending =
+        state.firstPending((machine) => machine === lost || off.has(machine)) ?? misplaced(view, snapshot, state)
       const [mismatch] = state.mismatches()
       if (moments.push({ event, since, registry: snapshot, pending, mismatch }) === MOST_LOOKS) break
     }
@@ -58,7 +71,7 @@ export const quietMomentsOf = memoised((view): readonly QuietMoment[] => {
     if (state.see(event)) [since, isSeen] = [event.at, false]
   }
   return moments
-})
+}
 
 /** The registry as it was at an instant, which is looked up only where somebody asks. */
 class RegistryAt {

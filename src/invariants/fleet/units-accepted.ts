@@ -1,26 +1,10 @@
-import { JOBS } from '../../fleet/registry/keys.ts'
-import type { Snapshot } from '../../fleet/snapshot.ts'
-import type { Unit } from '../../fleet/unit.ts'
-import type { EventOf, MachineId } from '../../history/event.ts'
-import { fleetOf } from '../../machine/topology.ts'
-import { appliedOf } from '../history/applied.ts'
+import type { EventOf } from '../../history/event.ts'
 import { isCalm } from '../history/calm.ts'
-import { CLOCK_SLACK_MS, heardBy } from '../history/clock-slack.ts'
 import { eventsOf } from '../history/kinds.ts'
-import { toldBy } from '../history/told-by.ts'
 import type { View } from '../history/view.ts'
 import { both, each, type Invariant } from '../invariant.ts'
 import { requestFailed } from '../request-failed.ts'
-import type { Violation } from '../verdict.ts'
-import { timelinesOf } from './by-subject.ts'
-import { registryDuring, sharesId } from './registry-history.ts'
-
-type Answered = EventOf<'operator.answered'>
-
-interface Request {
-  readonly askedAt: number
-  readonly answered: Answered
-}
+import { isPlain, REFUSED, requestsWhile, unexcused } from './api-requests.ts'
 
 /**
  * Source: coreos/fleet #1118, #1136 (instances that could not be made or started, though their templates were there). What may be
@@ -39,79 +23,16 @@ export const unitsAccepted: Invariant = {
           ? requestFailed(answered, 'was refused', 'it was in order')
           : undefined,
       ),
-      () => each(undisturbed(view), (request) => unexcused(view, request)),
+      () =>
+        each(
+          requestsWhile(view, (from, until) => isCalm(view, from, until)),
+          (request) => unexcused(view, request, 'nothing was in its way'),
+        ),
     ),
 }
 
-/** The API's own word, with its status: who cannot reach it may say that a request has failed, too. */
-const REFUSED = /^4\d\d\b/
-const FAILED = /^5\d\d\b/
-
-const filesBrought = (view: View): readonly Answered[] =>
+const filesBrought = (view: View): readonly EventOf<'operator.answered'>[] =>
   eventsOf(view, 'operator.answered').filter(({ step }) => {
     const unit = view.expected.files.get(step)?.read()
     return unit !== undefined && isPlain(unit)
   })
-
-/** How many calls to the store a fleet that has just begun may need before it knows the registry. */
-const CALLS = 4
-
-const joinsOf = timelinesOf('fleet.joined', toldBy)
-
-/** An operator waits for longer than the API's own calls may take: a slow store is no reason to say nothing. */
-const isUnanswered = ({ outcome, detail }: Answered): boolean => outcome === 'unknown' && !FAILED.test(detail)
-
-/** The requests that were answered sooner than any call could fail for want of time, or never, while nothing was out of order. */
-function* undisturbed(view: View): Generator<Request> {
-  const { callTimeoutMs } = view.tuning
-  const applied = appliedOf(view)
-  for (const answered of eventsOf(view, 'operator.answered')) {
-    const [machines, askedAt] = [askedIn(view, answered.step), applied.get(answered.step)?.at]
-    if (machines.length === 0 || askedAt === undefined) continue
-    if (answered.at - askedAt >= callTimeoutMs && !isUnanswered(answered)) continue
-    const from = askedAt - CALLS * callTimeoutMs
-    const isThere = (machine: MachineId): boolean =>
-      joinsOf(view, machine).lastBefore(from) !== undefined && !sharesId(view, machine) // its twin may have its place
-    if (machines.every(isThere) && isCalm(view, from, answered.at)) yield { askedAt, answered }
-  }
-}
-
-/** Whose API a step may have asked. Metadata is set through any machine. */
-function askedIn({ expected, topology }: View, step: number): readonly MachineId[] {
-  const machine = expected.asked.get(step)
-  if (machine !== undefined) return [machine]
-  return expected.metadata.has(step) ? fleetOf(topology) : []
-}
-
-function unexcused(view: View, { askedAt, answered }: Request): Violation | undefined {
-  const { outcome, detail, step, at } = answered
-  const failed = (what: string): Violation => requestFailed(answered, what, 'nothing was in its way')
-  if (outcome !== 'fail') return outcome === 'unknown' ? failed('came to nothing') : undefined
-  const during = registryDuring(view, askedAt - CLOCK_SLACK_MS, heardBy(view, at))
-  const unit = view.expected.states.get(step)?.unit
-  if (during.some((registry) => hasUnreadable(registry, unit))) return undefined
-  if (FAILED.test(detail)) return failed('failed')
-  return REFUSED.test(detail) && isInOrder(view, step, during) ? failed('was refused') : undefined
-}
-
-/** Who cannot read what a request is about has to say so. @param unit undefined: it may be about any record */
-const hasUnreadable = ({ unreadable }: Snapshot, unit: string | undefined): boolean =>
-  unreadable.some(({ key }) => unit === undefined || key.startsWith(`${JOBS}${unit}/`))
-
-/** What only names a unit is in order if that was there all the while. Files are judged by themselves. */
-function isInOrder({ expected }: View, step: number, during: readonly Snapshot[]): boolean {
-  const [wanted, set] = [expected.states.get(step), expected.metadata.get(step)]
-  if (wanted === undefined) return expected.lists.has(step) || (set !== undefined && (set.value ?? '').isWellFormed())
-  const isThere = ({ jobs }: Snapshot): boolean => {
-    const unit = jobs.get(wanted.unit)?.unit
-    return unit !== undefined && isPlain(unit)
-  }
-  return !expected.files.has(step) && during.length > 0 && during.every(isThere)
-}
-
-/** A unit, or an instance of one, that asks for one thing at most. */
-function isPlain({ name, options, requirements }: Unit): boolean {
-  const { machineId, peers, conflicts, replaces, global } = requirements
-  const asked = [machineId !== undefined, peers.length > 0, conflicts.length > 0, replaces.length > 0, global]
-  return options.length > 0 && /^[\w:.-]+(?:@[\w:.-]+)?\.service$/.test(name) && asked.filter(Boolean).length <= 1
-}

@@ -2,7 +2,8 @@
 // processors to run on, and the store had its members and a leader, and had ended no lease before its time.
 // What fails then fails by itself, and what takes long then dawdles.
 
-import type { EventOf } from '../../history/event.ts'
+import type { EventOf, MachineId } from '../../history/event.ts'
+import type { TakenOut } from './expected.ts'
 import { eventsAmong, eventsOf } from './kinds.ts'
 import { leavesFrom } from './leaving.ts'
 import { memoised } from './memo.ts'
@@ -11,6 +12,8 @@ import { Spans } from './spans.ts'
 import type { View } from './view.ts'
 
 interface Disturbance {
+  /** What was out of order, where that lasted from one event to another. */
+  readonly what?: string
   readonly from: number
   until: number
 }
@@ -22,6 +25,18 @@ export const isCalm = (view: View, from: number, until: number): boolean =>
 /** The same, though leases may have been ended early: all could reach each other. */
 export const isCalmButForLeases = (view: View, from: number, until: number): boolean =>
   view.phases.has('storm') && disturbances(view).around(until, from).next().done === true
+
+/** Was nothing out of order between the two instants, but for what this step takes out? */
+export function isCalmButFor(view: View, step: number, out: TakenOut, from: number, until: number): boolean {
+  const { machine, what } = out
+  const own = [
+    ofStep(step),
+    ...(what === 'fleet' ? [] : [ofMember(machine)]),
+    ...(what === 'machine' ? [machine, ofStandstill(machine)] : []),
+  ]
+  const amiss = [...disturbances(view).around(until, from)]
+  return amiss.every((each) => own.includes(each.what ?? '')) && revokedBetween(view, from, until).length === 0
+}
 
 /** When the first disturbance began of those between two instants; the earlier instant, if that is before, or if it was calm. */
 export const disturbedSince = (view: View, from: number, until: number): number =>
@@ -63,7 +78,7 @@ const disturbances = memoised((view): Spans<Disturbance> => {
     const known = open.get(what)
     if (begins && known === undefined) {
       // what takes hold is told a moment later
-      const disturbance = { from: at - view.tuning.callTimeoutMs, until: Infinity }
+      const disturbance = { what, from: at - view.tuning.callTimeoutMs, until: Infinity }
       all.push(disturbance)
       open.set(what, disturbance)
     } else if (!begins && known !== undefined) {
@@ -96,13 +111,17 @@ interface Turn {
   readonly begins: boolean
 }
 
+const ofStep = (step: number): string => `step ${step}`
+const ofMember = (machine: MachineId): string => `member of ${machine}`
+const ofStandstill = (machine: MachineId): string => `${machine} stands still`
+
 /** @param faults the steps that are faults, each with the event that ends it */
 function turnOf(event: EventOf<(typeof TELLING)[number]>, faults: ReadonlyMap<number, string>): Turn | undefined {
   switch (event.kind) {
     case 'step.applied':
-      return faults.has(event.step) ? { what: `step ${event.step}`, begins: true } : undefined
+      return faults.has(event.step) ? { what: ofStep(event.step), begins: true } : undefined
     case 'step.witnessed':
-      return { what: `step ${event.step}`, begins: faults.get(event.step) !== event.id }
+      return { what: ofStep(event.step), begins: faults.get(event.step) !== event.id }
     case 'machine.on':
     case 'boot.started':
     case 'machine.off':
@@ -112,9 +131,9 @@ function turnOf(event: EventOf<(typeof TELLING)[number]>, faults: ReadonlyMap<nu
       return { what: event.machine, begins: false }
     case 'machine.frozen':
     case 'machine.thawed':
-      return { what: `${event.machine} stands still`, begins: event.kind === 'machine.frozen' }
+      return { what: ofStandstill(event.machine), begins: event.kind === 'machine.frozen' }
     case 'store.member':
-      return { what: `member of ${event.machine}`, begins: event.health !== 'up' || event.alone === true }
+      return { what: ofMember(event.machine), begins: event.health !== 'up' || event.alone === true }
     case 'store.leader':
       return { what: 'leader', begins: event.leader === null }
     case 'store.quorum':

@@ -51,6 +51,13 @@ export interface SetKey {
   readonly value: string | null
 }
 
+/** What a fault takes away altogether for as long as it lasts. */
+export interface TakenOut {
+  readonly machine: MachineId
+  /** `machine`: with its member of the store, if it has one. `fleet`: its daemon is down, or reaches no member. */
+  readonly what: 'machine' | 'member' | 'fleet'
+}
+
 /** One of fleet's lists, as fleetctl calls them. */
 export type ListOf = 'units' | 'unit-files' | 'machines'
 
@@ -90,6 +97,8 @@ export interface Expected {
   readonly locks: ReadonlyMap<number, AskedOfLock>
   /** The server that a step makes stand still, by the step's number. Of machines the world tells that. */
   readonly hungServers: ReadonlyMap<number, MachineId>
+  /** What a step takes out of the cluster, by the step's number. */
+  readonly outages: ReadonlyMap<number, TakenOut>
   /** The machine whose watches a step slows, by the step's number. */
   readonly slowWatches: ReadonlyMap<number, MachineId>
   /** How long after the end of a fault calls may arrive that it has held up, by the step's number. In milliseconds. */
@@ -116,6 +125,7 @@ export const NOTHING_EXPECTED: Expected = {
   releases: new Map(),
   locks: new Map(),
   hungServers: new Map(),
+  outages: new Map(),
   slowWatches: new Map(),
   lingersMs: new Map(),
   revokes: new Map(),
