@@ -112,6 +112,7 @@ test('a stored result has all that a replay takes', async () => {
   expect(replayableOf(formatContainerResult(result))).toEqual({
     ...{ compose: ['compose.yaml'], workload: 'test:/test', verdict: 'violated', services: ['a', 'b', 'c'] },
     schedule: result.trial.schedule,
+    earlier: { ran: ['first_open', 'parallel_driver_add', 'finally_count'], broke: ['exit: finally_count'] },
   })
 })
 
