@@ -10,7 +10,7 @@ import type { Reboot, View } from '../history/view.ts'
 import { hasItsMetadata } from '../rules/units.ts'
 import { tiesOf, triggeredBy } from '../../fleet/manager/read/ties.ts'
 import { type ActiveTime, activeTimesOf } from './active-times.ts'
-import { byFleetId, failedOn, offOf, placeByFleetId, placeOf, statesOn, timelinesOf } from './by-subject.ts'
+import { byFleetId, failedOn, fencedOf, offOf, placeByFleetId, placeOf, statesOn, timelinesOf } from './by-subject.ts'
 import { isOwnEnd } from './copies.ts'
 import { everyUnitOf, registryDuring } from './registry-history.ts'
 
@@ -103,9 +103,10 @@ export const wentWithAnother = (view: View, unit: Unit, time: ActiveTime): boole
 
 const downsOf = timelinesOf('unit.down', ({ unit }) => unit)
 
-/** Whether the unit ended although it was still to run there and its machine did not go down. */
-function endedByItself(view: View, { from: { unit, machine, hash }, end }: ActiveTime): boolean {
+/** Whether the unit ended although it was still to run there and its machine neither went down nor lost the store. */
+function endedByItself(view: View, { from: { unit, machine, hash, at }, end }: ActiveTime): boolean {
   if (end?.kind !== 'unit.state') return false
+  if ([...fencedOf(view, machine).between(at, end.at)].some(({ units }) => units.includes(unit))) return false
   const isWanted = registryDuring(view, end.at, end.at).every(({ jobs, machines }) => {
     const [job, there] = [jobs.get(unit), machines.get(machine)]
     if (job?.targetState !== 'launched' || job.unit?.hash !== hash) return false

@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from '@jest/globals'
 import { encodeUnitState } from '../../fleet/registry/codecs.ts'
+import { jobKey } from '../../fleet/registry/keys.ts'
 import type { Schedule, Step } from '../../schedule/schedule.ts'
 import { judge } from '../../harness/judge.ts'
 import { FleetStory, GLOBAL, PLAIN, service } from './fleet-story-fixture.ts'
@@ -42,6 +43,17 @@ const rebooted = (text = PLAIN): FleetStory =>
   reboots(placed(text).starts(A, 'm0').wait(500)).back('m0').wait(10).load(A, 'm0')
 /** The history goes on for so long. */
 const lasts = (story: FleetStory, ms: number): FleetStory => story.wait(ms).metadata('m1', 'any', 'thing')
+
+test.each([
+  ['by the fence has run', [A], holds],
+  ['by something else has not', [B], { kind: 'undecided' }],
+])('a unit that was killed %s', (_, units, verdict) => {
+  const story = placed().starts(A, 'm0').wait(30_000)
+  story.tell('m0', { kind: 'fleet.fenced', machine: 'm0', units })
+  story.wait(10).down(A, 'm0', 'killed by SIGKILL').shows(A, 'm0', 'failed', 'failed').wait(1_000)
+  story.txn([jobKey(A, 'target-state'), 'inactive'])
+  expect(verdictOf(lasts(story, 1_000))).toMatchObject(verdict)
+})
 
 describe('steady-state holds', () => {
   test.each<[string, FleetStory]>([
