@@ -1,6 +1,7 @@
 // The times of a run, all in milliseconds. They are part of a schedule, and the same values configure both worlds.
 
 import type { FleetTuning } from '../fleet/config.ts'
+import { leastTtlSeconds } from '../store/least-lease.ts'
 import type { MachineSpec, Topology } from './topology.ts'
 
 export interface Tuning {
@@ -103,8 +104,7 @@ const PROBED_WITHIN_MS = 10_000
  * sessions have run out, it was given up, and another engine leads.
  */
 export function gotOverMs({ callTimeoutMs, electionMs, fleet }: Tuning): number {
-  // etcd grants no lease that is shorter than one and a half elections
-  const lifeMs = (seconds = 0): number => 1_000 * Math.max(seconds, Math.ceil((1.5 * electionMs) / 1_000))
+  const lifeMs = (seconds = 0): number => 1_000 * Math.max(seconds, leastTtlSeconds(electionMs))
   // who hears no answers sends keep-alives for one lifetime; its lease lasts for another, and it is given up after a third
   return PROBED_WITHIN_MS + 3 * lifeMs(fleet?.ttlSeconds) + lifeMs(fleet?.engineTtlSeconds) + 4 * callTimeoutMs
 }

@@ -21,9 +21,12 @@ export const minorityTolerated: Invariant = {
   },
 }
 
+/** What stands before the name of its machine. */
+const PART: Readonly<Record<Outage['what'], string>> = { machine: '', member: 'etcd on ', fleet: 'fleet on ' }
+
 function during(view: View, { machine, what, began, isAlone }: Outage): Counted {
   const lost = what === 'member' ? undefined : machine
-  const only = `only ${what === 'machine' ? machine : `${what === 'member' ? 'etcd' : 'fleet'} on ${machine}`} was out, since ${clock(began.at)}`
+  const only = `only ${PART[what]}${machine} was out, since ${clock(began.at)}`
   const requests = requestsWhile(view, (from, until, asked) => asked.every((id) => id !== lost) && isAlone(from, until))
   return both(
     each(quietMoments(view, isAlone, lost), ({ event: { at, id }, since, pending }) => {

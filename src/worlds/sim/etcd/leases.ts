@@ -4,6 +4,7 @@
 import { type Outcome, fail, ok } from '../../../runtime/operation.ts'
 import type { VirtualTimers } from '../../../runtime/virtual.ts'
 import { FAILURES, type LeaseAnswer, type LeaseId, type LeaseStatus } from '../../../store/contract.ts'
+import { leastTtlSeconds } from '../../../store/least-lease.ts'
 import { DeadlinesByDelay } from './deadlines.ts'
 import type { LeaseClocks } from './races.ts'
 
@@ -46,7 +47,7 @@ export class Leases {
   constructor(timers: VirtualTimers, electionMs: number, revoke: (lease: LeaseId) => boolean) {
     this.#timers = timers
     this.#electionMs = electionMs
-    this.#leastTtlSeconds = Math.ceil((1.5 * electionMs) / 1000)
+    this.#leastTtlSeconds = leastTtlSeconds(electionMs)
     this.#revoke = revoke
     this.#expiries = new DeadlinesByDelay(
       timers,
