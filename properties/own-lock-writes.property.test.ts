@@ -1,15 +1,17 @@
 // A lock daemon or server that says nothing of its writes of the lock is judged as one that does: here the reference's, and a wrong one, with
 // what they say of them taken away.
 
-import { expect, test } from '@jest/globals'
+import { describe, expect, test } from '@jest/globals'
 import fc from 'fast-check'
 import casLeftOut from '../platforms/seeded-bugs/cas-left-out.ts'
 import { violatedBy } from '../src/harness/judge.ts'
 import { runTrialNow } from '../src/harness/trial.ts'
+import * as seatrial from '../src/index.ts'
 import type { Platform } from '../src/machine/platform.ts'
 import { reference } from '../src/machine/reference.ts'
+import { QUICK } from '../src/machine/tuning.ts'
 import { type Program, Record } from '../src/runtime/operation.ts'
-import { scheduleArbitrary } from '../src/schedule/arbitrary.ts'
+import { cluster, scheduleArbitrary } from '../src/schedule/arbitrary.ts'
 import type { Schedule } from '../src/schedule/schedule.ts'
 import { simWorld } from '../src/worlds/sim/sim-world.ts'
 import { huntToTheEnd } from './hunts.ts'
@@ -64,4 +66,69 @@ test('a daemon that writes without comparing is found, though it says nothing', 
   const options = { pace: 'quick', updates: 'never', fleet: 'never', seed: 1, maxRuns: 300 } as const
   const found = huntToTheEnd({ ...options, platform: silent(casLeftOut), invariant: 'semaphore-consistent' })
   expect(found).toMatchObject({ kind: 'found', minimal: { judgement: { verdict: 'violated' } } })
+})
+
+describe("a daemon that takes the lock with the package's acquire", () => {
+  const { acquire, bootGood, locksmithConfig, reboot, receive, record, releaseUntilSure, sleep, untilOpen } = seatrial
+
+  /** It waits for its window with the lock in its hands. */
+  const early = (saysItToo = false): Platform => ({
+    ...reference,
+    *lockDaemon(context, notices) {
+      const lock = locksmithConfig(context)
+      const isWanted = yield* bootGood(notices)
+      yield* releaseUntilSure(lock)
+      if (!isWanted) yield* receive(notices)
+      let taken = yield* acquire(lock.group, lock.machine)
+      for (; taken.kind !== 'done'; taken = yield* acquire(lock.group, lock.machine)) yield* sleep(lock.backoffMs)
+      const { revision } = taken
+      if (saysItToo) yield* record({ kind: 'lock.granted', group: lock.group, holder: lock.machine, revision })
+      yield* untilOpen(lock)
+      yield* reboot(context, revision)
+    },
+  })
+
+  const run = (platform: Platform, m1: object, ...more: Schedule['steps']) => {
+    const machines = cluster({ members: 1, workers: 1 }).machines.map((spec) =>
+      spec.id === 'm1' ? { ...spec, ...m1 } : spec,
+    )
+    const steps = [{ when: { at: 0 }, do: 'ask-reboot', machine: 'm1' } as const, ...more]
+    const schedule = {
+      seatrial: 'schedule',
+      version: 1,
+      seed: 1,
+      tuning: QUICK,
+      topology: { machines },
+      steps,
+    } as const
+    return runTrialNow(simWorld, { ...schedule, startsAt: '2026-01-05T00:00:55Z' }, platform)
+  }
+  const grantsIn = ({ recording }: ReturnType<typeof run>) =>
+    recording.events.filter(({ kind }) => kind === 'lock.granted')
+
+  test('is seen to take it outside of its window', () => {
+    const { judgement } = run(early(), { window: { start: '00:01', length: '10m' } })
+    expect(violatedBy(judgement)).toEqual(['taken-in-window'])
+  })
+
+  test('sets off the steps that wait for a grant', () => {
+    const { recording } = run(early(), {}, { when: { on: 'lock.granted', plusMs: 0 }, do: 'ask-reboot', machine: 'm0' })
+    expect(recording.events.filter(({ kind }) => kind === 'reboot.started')).toHaveLength(2)
+  })
+
+  test('has one grant in the history, also where it says so itself', () =>
+    expect(grantsIn(run(early(true), {}))).toHaveLength(1))
+
+  test("a server's grant stays out of it: its machine has yet to hear of it", () => {
+    const served: Platform = {
+      ...reference,
+      *answerFleetLock(request, config) {
+        if (request.path.endsWith('pre-reboot')) yield* acquire('app', 'm1')
+        return yield* reference.answerFleetLock(request, config)
+      },
+    }
+    const tried = run(served, { strategy: 'fleetlock' })
+    expect(tried.recording.events.filter(({ kind }) => kind === 'reboot.started')).toHaveLength(1)
+    expect(grantsIn(tried)).toEqual([])
+  })
 })

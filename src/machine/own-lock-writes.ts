@@ -58,6 +58,8 @@ export class OwnLockWrites {
   readonly #lastRead = new Map<string, number>()
   /** Groups of which it has recorded an attempt itself, whose write comes next. */
   readonly #told = new Set<string>()
+  /** The revision of its last grant in each group. */
+  readonly #granted = new Map<string, number>()
   #next = FIRST
 
   /** @param machine whose program it is; absent: a server's, which writes for whoever it lists */
@@ -94,6 +96,7 @@ export class OwnLockWrites {
     if (operation instanceof Record) {
       const fact = operation.event as LockFact
       if (fact.kind === 'lock.attempt') this.#told.add(fact.group)
+      if (fact.kind === 'lock.granted') return yield* this.#grant(fact)
     }
     if (operation instanceof Call) {
       return yield* this.#call(operation, (operation.request as StoreEnvelope).request, asker)
@@ -119,12 +122,18 @@ export class OwnLockWrites {
       if (end.revision === undefined) continue
       const { put, group, before } = write
       this.#learn({ kvs: [{ ...put, modRevision: end.revision }] })
-      if (asked.operation !== 'acquire' || asked.holder !== this.#machine) continue
-      if (before?.holders.includes(asked.holder) === true) continue
-      yield* record<LockFact>({ kind: 'lock.granted', group, holder: asked.holder, revision: end.revision })
+      if (asked.operation !== 'acquire' || before?.holders.includes(asked.holder) === true) continue
+      yield* this.#grant({ kind: 'lock.granted', group, holder: asked.holder, revision: end.revision })
     }
     if (outcome.kind === 'ok') this.#learn(outcome.value)
     return outcome
+  }
+
+  /** Once, though the program may say it too, and only the machine's own: one that asks a server learns of its grant later. */
+  *#grant(fact: Extract<LockFact, { readonly kind: 'lock.granted' }>): Program<void> {
+    if (fact.holder !== this.#machine || this.#granted.get(fact.group) === fact.revision) return
+    this.#granted.set(fact.group, fact.revision)
+    yield* record(fact)
   }
 
   #writesIn(request: StoreRequest): readonly LockWrite[] {

@@ -33,12 +33,10 @@ interface Grant {
 
 /** Whoever takes it reads and then writes. A FleetLock server gets the request first, and may be at an earlier one of the machine. */
 const grantsOf = (view: View): readonly Grant[] => [
-  ...eventsOf(view, 'lock.granted').map((event) => ({
-    event,
-    holder: event.holder,
-    calls: 2,
-    through: [event.holder],
-  })),
+  ...eventsOf(view, 'lock.granted').flatMap((event) =>
+    // a step of somebody's own may take a slot in a machine's name
+    toldBy(event) === 'conductor' ? [] : [{ event, holder: event.holder, calls: 2, through: [event.holder] }],
+  ),
   ...view.attempts.flatMap(({ begun: event, ended }) =>
     event.operation === 'acquire' && ended?.outcome === 'ok' && toldBy(event) === FLEETLOCK_HOST
       ? [{ event, holder: event.holder, calls: 7, through: [event.holder, FLEETLOCK_HOST] }]
