@@ -24,6 +24,16 @@ const topologies = async (): Promise<Values> => [
 
 const kindsOfStep = async (): Promise<Values> => Object.keys((await import('../../schedule/kinds.ts')).kinds)
 
+/** One that is refused without a value has its colon. */
+async function faultsOfChaos(): Promise<Values> {
+  const { KINDS } = await import('../../containers/chaos/kinds.ts')
+  return KINDS.map(({ kind, read }) => (read(undefined) ? kind : `${kind}:`))
+}
+
+/** No scenario is about services of one's own. */
+const toRun = (words: readonly string[]): Promise<Values> =>
+  words.some((word) => /^--compose(?:=|$)/.test(word)) ? files() : schedules()
+
 /** Each behind what a word lists already, up to its last comma. */
 function nextInList(word: string, all: Values): Values {
   const listed = /^(?:--[^=]+=)?(.*,)/.exec(word)?.[1] ?? ''
@@ -31,14 +41,16 @@ function nextInList(word: string, all: Values): Values {
 }
 
 const VALUES: Readonly<Record<string, (asked: Asked) => Promise<Values>>> = {
-  schedule: ({ command }) => (command === 'run' ? schedules() : topologies()),
+  schedule: ({ command, words }) => (command === 'run' ? toRun(words) : topologies()),
   topology: topologies,
   format: async () => (await import('../../reporting/formats/index.ts')).formats.map(({ id }) => id),
   cluster: schedules,
-  id: async () => (await import('../../invariants/index.ts')).invariants.map(({ id }) => id),
+  id: async ({ command }) =>
+    command === 'hunt' ? (await import('../../invariants/index.ts')).invariants.map(({ id }) => id) : [],
   module: async () => ['reference', FILES],
   step: kindsOfStep,
-  kinds: async ({ words }) => nextInList(words.at(-1) ?? '', await kindsOfStep()),
+  kinds: async ({ command, words }) =>
+    nextInList(words.at(-1) ?? '', await (command === 'chaos' ? faultsOfChaos() : kindsOfStep())),
   fields: async ({ words }) => fieldsOf(words),
   command: async ({ command }) =>
     command === 'locksmithctl'
