@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, expect, test } from '@jest/globals'
 import type Dockerode from 'dockerode'
 import { CannotDo, type ContainerFault, type ContainerHands, type Target } from '../src/containers/contract.ts'
-import { runLabels } from '../src/worlds/docker/cleanup/run-labels.ts'
+import { BESIDE_LABEL, runLabels } from '../src/worlds/docker/cleanup/run-labels.ts'
 import { sweep } from '../src/worlds/docker/cleanup/sweep.ts'
 import { containerHands } from '../src/worlds/docker/containers/hands.ts'
 import { findEngine } from '../src/worlds/docker/engine/find-engine.ts'
@@ -105,6 +105,13 @@ test('a cut outlives restarts of both, and other faults do not end it', async ()
   const ping = await a.exec({ Cmd: ['ping', '-c1', '-W0.3', address], AttachStdout: true })
   expect(await text(await ping.start({}))).toContain(' 0 received')
   expect(await cut.mend()).toMatch(/^b answers a/)
+})
+
+test('a cut whose helper somebody stops was cut short', async () => {
+  const cut = await hands.begin(fault({ do: 'cut', service: 'b' }))
+  const filters = JSON.stringify({ label: [`${BESIDE_LABEL}=${targets[1]?.id}`] })
+  for (const { Id } of await docker.listContainers({ filters })) await docker.getContainer(Id).stop()
+  expect([await cut.mend(), cut.wasCutShort?.()]).toEqual([expect.stringMatching(/^something else has ended/), true])
 })
 
 test('when seatrial itself is killed, what it has paused goes on', async () => {

@@ -36,8 +36,10 @@ export interface Target {
 export interface InForce {
   /** What showed that it is, for the history: "no answer from b to a within 500 ms". */
   readonly witness: string
-  /** @returns what showed that it is over */
+  /** @returns what showed that it is over, or what has cut it short */
   mend(): Promise<string>
+  /** Once it is mended: whether something else had ended it before. Absent: nothing can. */
+  readonly wasCutShort?: (() => boolean) | undefined
   /** Once it is over: why the container is not as it was, such as a program that does not start again. Absent: it always is. */
   readonly harm?: (() => Promise<string | undefined>) | undefined
 }

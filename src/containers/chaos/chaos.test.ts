@@ -52,7 +52,7 @@ describe('what is done', () => {
   async function play(
     check: ((signal: AbortSignal, clock: Clock) => ReturnType<Check>) | undefined,
     { graceMs = 0, refuse = false, stuck = false, dies = false, beginsInMs = 0, ctrlCAt = Infinity } = {},
-    { plan = [hang(0), hang(30_000)], totalMs = 40_000, endsAt = Infinity, provesInMs = 0 } = {},
+    { plan = [hang(0), hang(30_000)], totalMs = 40_000, endsAt = Infinity, provesInMs = 0, cutShort = 0 } = {},
   ) {
     let nowMs = 0
     let atOnce = 0
@@ -70,7 +70,9 @@ describe('what is done', () => {
           inForce.delete(fault)
           return 'it goes on'
         }
-        return { witness: 'it hangs', mend, ...(dies && { harm: async () => 'it has ended' }) }
+        const isCutShort = cutShort-- > 0
+        const wasCutShort = () => isCutShort
+        return { witness: 'it hangs', mend, wasCutShort, ...(dies && { harm: async () => 'it has ended' }) }
       },
       async [Symbol.asyncDispose]() {},
     }
@@ -178,6 +180,15 @@ describe('what is done', () => {
   ])('one that has yet to stay is waited for only while all may hold: %s', async (verdict, check, how, why) => {
     const outcome = await play(check, how, { endsAt: 90_000, provesInMs: 60_000 })
     expect(outcome).toMatchObject({ verdict, why: expect.stringMatching(why) })
+  })
+
+  test.each([
+    [1, 'holds', 'the check held all the time; 1 fault was cut short, and is not counted'],
+    [2, 'undecided', 'no fault lasted for its time; 2 faults were cut short, and are not counted'],
+  ])('of two faults %d cut short: %s', async (cutShort, verdict, why) => {
+    const outcome = await play(failing(0, 0), {}, { cutShort })
+    expect(outcome).toMatchObject({ verdict, why, faults: 2 - cutShort })
+    expect(outcome.told.slice(0, 3)).toEqual(['begins', 'began', 'cut-short'])
   })
 
   test('it goes on for as long as was asked, and so does the check', async () => {

@@ -9,13 +9,14 @@ import { type Check, Watch } from './watch.ts'
 /** What happens, as it does. */
 export type Told =
   | { readonly kind: 'begins'; readonly step: Step }
-  | { readonly kind: 'began' | 'ended' | 'refused' | 'stuck'; readonly step: Step; readonly says: string }
+  | { readonly kind: 'began' | 'ended' | 'cut-short' | 'refused' | 'stuck'; readonly step: Step; readonly says: string }
   | { readonly kind: 'check-fails'; readonly says: string }
   | { readonly kind: 'check-holds'; readonly failedForMs: number }
 
 export interface Outcome {
   readonly verdict: 'holds' | 'violated' | 'undecided' | 'interrupted'
   readonly why: string
+  /** Without those that were cut short. */
   readonly faults: number
   readonly checks: number
 }
@@ -64,8 +65,9 @@ export async function conduct(plan: readonly Step[], around: Around): Promise<Ou
   const during = await watching
   const [error] = storm.errors
   if (error !== undefined) throw error
-  const outcome = async (verdict: Outcome['verdict'], why: string): Promise<Outcome> => {
-    const counts = { faults: storm.faults, checks: check ? watch.checks : 0 }
+  const outcome = async (verdict: Outcome['verdict'], because: string): Promise<Outcome> => {
+    const why = `${because}${cutShortWords(storm)}`
+    const counts = { faults: storm.faults - storm.cutShort, checks: check ? watch.checks : 0 }
     const until = verdict === 'violated' ? AbortSignal.abort() : signal // a failed check is told at once
     const away = storm.stuck ? [] : await around.away(until) // what is stuck has been named
     if (verdict === 'holds' && signal.aborted) return outcome('interrupted', 'stopped in the end, and all is mended')
@@ -80,8 +82,16 @@ export async function conduct(plan: readonly Step[], around: Around): Promise<Ou
   if (signal.aborted) return outcome('interrupted', 'stopped before the last check, and all is mended')
   if (after !== undefined) return outcome('violated', `the check fails now that all is mended: ${after}`)
   if (storm.faults === 0) return outcome('undecided', 'none of these faults was possible')
+  if (storm.faults === storm.cutShort) return outcome('undecided', 'no fault lasted for its time')
   if (!check) return outcome('undecided', 'there was no --check to hold')
   return outcome('holds', howItHeld(watch))
+}
+
+function cutShortWords({ cutShort }: Storm): string {
+  if (cutShort === 0) return ''
+  return cutShort === 1
+    ? '; 1 fault was cut short, and is not counted'
+    : `; ${cutShort} faults were cut short, and are not counted`
 }
 
 function howItHeld({ longestMs, slowestMs }: Watch): string {

@@ -11,7 +11,9 @@ const STARTS_MS = 500
 const STAYS_MS = 5_000
 
 export class Storm {
+  /** Those that were in force, and those of them that something else has ended. */
   faults = 0
+  cutShort = 0
   /** Something could not be mended. */
   stuck = false
   readonly errors: unknown[] = []
@@ -54,12 +56,14 @@ export class Storm {
     await clock.sleep(step.fault.forMs, this.until)
     try {
       const says = await inForce.mend()
+      const isCutShort = inForce.wasCutShort?.() === true
+      if (isCutShort) this.cutShort++
       const isStarted = step.fault.do === 'kill' || step.fault.do === 'restart'
       if (isStarted) this.#endsAt = Math.max(this.#endsAt, clock.now() + STAYS_MS)
       if (inForce.harm) await clock.sleep(STARTS_MS, this.until)
       const harm = await inForce.harm?.()
       if (harm !== undefined) throw new Error(harm)
-      tell({ kind: 'ended', step, says })
+      tell({ kind: isCutShort ? 'cut-short' : 'ended', step, says })
     } catch (error) {
       this.stuck = true
       this.#stop.abort()

@@ -7,7 +7,7 @@ import { judge, type PromiseVerdict, type WorkloadJudgement } from '../workload/
 import { type Clock, Workload } from '../workload/workload.ts'
 import { misfit } from './codec.ts'
 import { type EarlierRun, whyNotTriedAgain } from './earlier.ts'
-import type { TrialEvent } from './events.ts'
+import { cutShortIn, type TrialEvent } from './events.ts'
 import type { StartSubject, Subject } from './ports.ts'
 import { type Restarted, Restarts } from './restarts.ts'
 import type { FaultSchedule, FaultStep } from './schedule.ts'
@@ -43,8 +43,9 @@ export class ScheduleMisfit extends Error {
 export const brokenIn = ({ judgement }: Pick<Trial, 'judgement'>): readonly PromiseVerdict[] =>
   judgement.promises.filter(({ verdict }) => verdict === 'violated')
 
-/** How many of its faults were in force. */
-export const faultsIn = ({ events }: Trial): number => events.filter(({ kind }) => kind === 'fault.started').length
+/** How many of its faults were in force, and not cut short. */
+export const faultsIn = ({ events }: Trial): number =>
+  events.filter(({ kind }) => kind === 'fault.started').length - cutShortIn(events).size
 
 /**
  * Where the harness fails after a promise broke, the trial is handed over all the same, as one that says nothing.
@@ -182,7 +183,14 @@ async function play({ atMs, fault }: FaultStep, step: number, hands: ContainerHa
     isStopped && world.listen(),
     isStopped && world.countRestarts(fault.service),
   ])
-  tell({ kind: 'fault.ended', step, seen: await inForce.mend(), at: clock.now() })
+  const seen = await inForce.mend()
+  tell({
+    kind: 'fault.ended',
+    step,
+    seen,
+    at: clock.now(),
+    ...(inForce.wasCutShort?.() === true && { cutShort: true }),
+  })
 }
 
 async function logsOf(subject: Subject): Promise<Readonly<Record<string, string>>> {

@@ -14,7 +14,14 @@ export type TrialEvent =
   | ({ readonly at: number; readonly kind: 'service.down' } & Down)
   /** `step` counts from 1, in the schedule's order. */
   | { readonly at: number; readonly kind: 'fault.started'; readonly step: number; readonly seen: string }
-  | { readonly at: number; readonly kind: 'fault.ended'; readonly step: number; readonly seen: string }
+  | {
+      readonly at: number
+      readonly kind: 'fault.ended'
+      readonly step: number
+      readonly seen: string
+      /** Something else had ended it before: `seen` says what. */
+      readonly cutShort?: true
+    }
   | {
       readonly at: number
       readonly kind: 'fault.refused'
@@ -23,6 +30,10 @@ export type TrialEvent =
       /** This host would refuse it for any service. */
       readonly anywhere?: true
     }
+
+/** By their steps, the faults that something else has ended, and what that was. */
+export const cutShortIn = (events: readonly TrialEvent[]): ReadonlyMap<number, string> =>
+  new Map(events.flatMap((event) => (event.kind === 'fault.ended' && event.cutShort ? [[event.step, event.seen]] : [])))
 
 /** When a phase began; 0 where it did not come to it. */
 export const beginOf = (phase: Phase, events: readonly TrialEvent[]): number =>

@@ -5,6 +5,7 @@ import type { WorkloadGoal } from '../workload/judge.ts'
 import { faultScheduleOf, FaultScheduleInvalid, jsonOf, writtenSchedule } from './codec.ts'
 import { faultsIn, type Trial } from './conductor.ts'
 import type { EarlierRun } from './earlier.ts'
+import { cutShortIn } from './events.ts'
 import type { ContainerHunt } from './hunt.ts'
 import type { FaultSchedule } from './schedule.ts'
 
@@ -73,9 +74,14 @@ export function whyUndecided(trial: Trial, hunt?: Parameters<typeof verdictOf>[1
   // a place that is not reached proves nothing of a program that does nothing
   if (!promises.some(({ id, verdict }) => verdict === 'held' && !id.startsWith('unreachable: ')))
     return 'no command of the workload came to its end'
-  if (!hunt) return trial.schedule.steps.length > 0 && faultsIn(trial) === 0 ? 'each fault was refused' : unchecked
+  if (!hunt) return trial.schedule.steps.length > 0 && faultsIn(trial) === 0 ? whyNoFault(trial) : unchecked
   if (Object.keys(hunt.faults).length === 0) return 'the hunt ended before any fault was in force'
   return hunt.checked === 0 ? 'no run with faults came to its last check' : undefined
+}
+
+function whyNoFault({ events }: Trial): string {
+  const cutShort = [...cutShortIn(events).values()]
+  return cutShort.length === 0 ? 'each fault was refused' : `no fault lasted for its time: ${cutShort.join('; ')}`
 }
 
 /** Writes a result as JSON, a line for each event. */

@@ -1,12 +1,13 @@
 import { describe, expect, test } from '@jest/globals'
 import { CannotDo } from '../contract.ts'
-import { brokenIn, runTrial, ScheduleMisfit, type TrialOptions } from './conductor.ts'
+import { brokenIn, faultsIn, runTrial, ScheduleMisfit, type TrialOptions } from './conductor.ts'
 import { faultScheduleOf } from './codec.ts'
 import { huntContainers, type HuntOptions } from './hunt.ts'
 import type { Subject } from './ports.ts'
-import { verdictOf } from './result.ts'
+import { verdictOf, whyUndecided } from './result.ts'
 import { bugOf, makeSmaller } from './smaller.ts'
 import { shop, type Shop } from './shop-fixture.ts'
+import { TriedFaults } from './tried-faults.ts'
 
 const never = new AbortController().signal
 const head = { seatrial: 'container-schedule', version: 1 }
@@ -51,6 +52,24 @@ describe('one trial', () => {
     const trial = await play([], world, { start: async (signal) => ({ ...(await world.start(signal)), down }) })
     expect(brokenIn(trial)).toMatchObject([{ id: 'service: c', why: 'ended with 7' }])
     expect(trial.events.at(-1)).toMatchObject({ kind: 'service.down', output: 'stale lock file' })
+  })
+
+  test('a fault that something else has cut short is not counted', async () => {
+    const world = shop()
+    const start: Shop['start'] = async (signal) => {
+      const subject = await world.start(signal)
+      const begin: Subject['hands']['begin'] = async (fault) => ({
+        ...(await subject.hands.begin(fault)),
+        wasCutShort: () => fault.do === 'kill',
+      })
+      return { ...subject, hands: { ...subject.hands, begin } }
+    }
+    const kill = { at: '1s', do: 'kill', service: 'c', for: '1s' }
+    expect(whyUndecided(await play([kill], world, { start }))).toBe('no fault lasted for its time: seen to end')
+    const both = await play([kill, { ...kill, at: '3s', do: 'hang' }], world, { start })
+    const tried = new TriedFaults()
+    tried.add(both)
+    expect([verdictOf(both), faultsIn(both), tried.faults]).toEqual(['holds', 1, { hang: 1 }])
   })
 
   test('what cannot be set up is not put on trial', async () => {

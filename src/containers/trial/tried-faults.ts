@@ -4,6 +4,7 @@
 
 import type { ContainerFault } from '../contract.ts'
 import type { Trial } from './conductor.ts'
+import { cutShortIn } from './events.ts'
 import { servicesOf } from './schedule.ts'
 
 type Kind = ContainerFault['do']
@@ -11,7 +12,7 @@ type Kind = ContainerFault['do']
 const placeOf = (fault: ContainerFault): string => `${fault.do} ${servicesOf(fault).toSorted().join(' ')}`
 
 export class TriedFaults {
-  /** For each kind, how often it was in force. */
+  /** For each kind, how often it was in force, and not cut short. */
   readonly faults: Record<string, number> = {}
   readonly #why = new Map<Kind, string>()
   /** Kinds and places that were in force. */
@@ -20,12 +21,13 @@ export class TriedFaults {
   readonly #refusals = new Map<string, number>()
 
   add({ events, schedule }: Trial): void {
+    const cutShort = cutShortIn(events)
     for (const event of events) {
       if (event.kind !== 'fault.started' && event.kind !== 'fault.refused') continue
       const fault = schedule.steps[event.step - 1]?.fault
       if (fault === undefined) continue
       if (event.kind === 'fault.started') {
-        this.faults[fault.do] = (this.faults[fault.do] ?? 0) + 1
+        if (!cutShort.has(event.step)) this.faults[fault.do] = (this.faults[fault.do] ?? 0) + 1
         this.#works.add(fault.do).add(placeOf(fault))
       } else {
         if (!this.#why.has(fault.do)) this.#why.set(fault.do, event.why)

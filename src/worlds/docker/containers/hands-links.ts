@@ -43,9 +43,14 @@ export class Links implements AsyncDisposable {
       const rule = ruleOf(id, fault, peer)
       await network.add(rule)
       const witness = await seen(network, rule, partner)
+      const { lapses } = network
+      let isCutShort = false
       const mend = async (): Promise<string> => {
         await network.add({ id, kind: 'leaving' })
-        const told = await over(network, partner)
+        isCutShort = network.lapses > lapses
+        const told = isCutShort
+          ? `something else has ended the container that kept the fault on ${target.service}`
+          : await over(network, partner)
         await network.remove(id)
         const cause = this.#lost.get(network)
         if (cause === undefined) return told
@@ -53,7 +58,7 @@ export class Links implements AsyncDisposable {
           cause,
         })
       }
-      return { witness, mend }
+      return { witness, mend, wasCutShort: () => isCutShort }
     } catch (error) {
       await network.remove(id)
       throw (await hasEndedSince(docker, found)) ? new JustEnded(target) : error

@@ -28,6 +28,8 @@ const SILENT: Said = { code: 1, output: '' }
 export class TargetNetwork {
   readonly target: Target
   readonly table: string
+  /** How often the helper has ended while the container went on. It takes the rules with it. */
+  lapses = 0
   readonly #making: Making
   readonly #rules = new Map<number, Rule>()
   /** Of containers that are down: they may come back with the same. */
@@ -104,7 +106,9 @@ export class TargetNetwork {
     const { docker } = this.#making
     const found = await look(docker, this.target)
     const startedAt = found && runs(found) ? found.State.StartedAt : undefined
-    const fits = this.#helper?.startedAt === startedAt && this.isUp
+    const isSameStart = this.#helper !== undefined && this.#helper.startedAt === startedAt
+    const fits = isSameStart && this.isUp
+    if (isSameStart && !fits) this.lapses++
     if (this.#helper && (this.isFree || !fits)) {
       const { shell } = this.#helper
       this.#helper = undefined

@@ -1,4 +1,5 @@
-// Faults of a whole container: it is killed, stopped as a deployment does, or stands still. At the end it runs again as it was.
+// Faults of a whole container: it is killed, stopped as a deployment does, or stands still. At the end it runs again as it was,
+// unless it has ended while it stood still: that was not our doing, and may be what somebody wants.
 
 import { CannotDo, type ContainerFault, type InForce, type Target } from '../../../containers/contract.ts'
 import { owe, runAgain } from '../cleanup/owed.ts'
@@ -6,7 +7,7 @@ import { oneLine, statusOf } from '../engine/errors.ts'
 import { DockerUnavailable } from '../engine/unavailable.ts'
 import type { Making } from './hands-helper.ts'
 import type { Links } from './hands-links.ts'
-import { hasEndedSince, type Inspected, JustEnded, look, lookAtRunning, refuseToStop } from './hands-target.ts'
+import { hasEndedSince, type Inspected, JustEnded, look, lookAtRunning, refuseToStop, runs } from './hands-target.ts'
 
 export type PowerFault = Extract<ContainerFault, { readonly do: 'kill' | 'restart' | 'hang' }>
 
@@ -29,7 +30,7 @@ export class Power {
     this.#busy.set(id, fault.do)
     let paid: (() => Promise<void>) | undefined
     const end = async (): Promise<void> => {
-      await this.#runAgain(target)
+      await (fault.do === 'hang' ? this.#goOn(target) : this.#runAgain(target))
       await paid?.()
       this.#busy.delete(id)
     }
@@ -40,7 +41,7 @@ export class Power {
       const ending = fault.do === 'hang' ? undefined : found.State.StartedAt
       paid = await owe(docker, { ...this.#making, id, ending })
       const witness = await this.#act(fault.do, target, found)
-      return { witness, mend: async () => this.#mend(fault.do, target, end), harm: async () => this.#harm(target) }
+      return { witness, ...this.#mending(fault.do, target, found, end) }
     } catch (error) {
       if (paid && !(error instanceof JustEnded)) await end()
       else {
@@ -82,23 +83,42 @@ export class Power {
     return `${service} has ended, with exit status ${state?.ExitCode ?? 'unknown'}`
   }
 
-  async #mend(what: PowerFault['do'], target: Target, end: () => Promise<void>): Promise<string> {
+  /** @param found the container before the fault */
+  #mending(
+    what: PowerFault['do'],
+    target: Target,
+    found: Inspected,
+    end: () => Promise<void>,
+  ): Omit<InForce, 'witness'> {
+    const { docker } = this.#making
     const { service } = target
-    try {
-      await end()
-    } catch (cause) {
-      throw new Error(`${service} does not run again: ${oneLine(cause)}`, { cause })
+    /** Kept from the first try, since a second one would take our own start for somebody else's. */
+    let before: { readonly cutShortBy: string | undefined } | undefined
+    const harm = async (): Promise<string | undefined> => {
+      const now = await look(docker, target)
+      if (!now) return goneWords(service)
+      if (runs(now)) return undefined
+      const ended = `has ended with exit status ${now.State.ExitCode}`
+      if (what !== 'hang') return `${service} was started, and ${ended}`
+      return before?.cutShortBy === undefined
+        ? `${service} went on, and ${ended}`
+        : whatCutShort(what, service, found, now)
     }
-    return (await this.#harm(target)) ?? (what === 'hang' ? `${service} goes on` : `${service} runs again`)
+    const mend = async (): Promise<string> => {
+      try {
+        before ??= { cutShortBy: whatCutShort(what, service, found, await look(docker, target)) }
+        await end()
+      } catch (cause) {
+        throw new Error(`${service} does not run again: ${oneLine(cause)}`, { cause })
+      }
+      return before.cutShortBy ?? (await harm()) ?? `${service} ${what === 'hang' ? 'goes on' : 'runs again'}`
+    }
+    return { mend, harm, wasCutShort: () => before?.cutShortBy !== undefined }
   }
 
-  async #harm(target: Target): Promise<string | undefined> {
-    const { service } = target
-    const state = (await look(this.#making.docker, target))?.State
-    if (!state) return `${service} is gone: somebody has removed its container`
-    return state.Running && !state.Restarting
-      ? undefined
-      : `${service} was started, and has ended with exit status ${state.ExitCode}`
+  async #goOn(target: Target): Promise<void> {
+    const { docker } = this.#making
+    if ((await look(docker, target))?.State.Paused === true) await docker.getContainer(target.id).unpause()
   }
 
   /** One that is cut, or that another one is cut from, does nothing before that is so again. */
@@ -112,6 +132,23 @@ export class Power {
     await this.#links.renew(target.id)
     await runAgain(container)
   }
+}
+
+const goneWords = (service: string): string => `${service} is gone: somebody has removed its container`
+
+/** @returns undefined: the fault is still in force */
+function whatCutShort(
+  what: PowerFault['do'],
+  service: string,
+  found: Inspected,
+  now: Inspected | undefined,
+): string | undefined {
+  const isAnew = now !== undefined && now.State.StartedAt !== found.State.StartedAt
+  if (what !== 'hang') return isAnew ? `something else has started ${service} before its time` : undefined
+  if (!now) return goneWords(service)
+  if (!runs(now)) return `${service} has ended during its hang, with exit status ${now.State.ExitCode}`
+  if (isAnew) return `${service} has ended during its hang, and something else has started it again`
+  return now.State.Paused ? undefined : `something else has let ${service} go on before its time`
 }
 
 /** Whether the engine has left the container alone. A signal that fails in the engine itself may have ended it all the same. */

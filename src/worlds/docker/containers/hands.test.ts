@@ -53,7 +53,8 @@ function handsOn({ state, host, ports = {}, other, fails }: Given = {}) {
       return container
     },
   } as unknown as Dockerode
-  return { hands: new Hands({ docker, image: 'hands', labels: {} }, [{ service: 'web', id: 'w' }]), done, made }
+  const hands = new Hands({ docker, image: 'hands', labels: {} }, [{ service: 'web', id: 'w' }])
+  return { hands, done, made, State }
 }
 
 const fault = (kind: string, forMs = 60_000): ContainerFault =>
@@ -126,6 +127,38 @@ describe('a container that ends by itself', () => {
     const { hands, done } = handsOn({ fails: [500, ENDED] })
     await expect(hands.begin(fault('kill'))).rejects.toThrow('the engine says no')
     expect(done).toEqual(['start'])
+  })
+})
+
+describe('what happens to a container during its fault is told', () => {
+  const STARTED = { ...RUNS, ...RUNS_ANEW }
+  const STOPPED = { ...ENDED, Paused: false }
+  const started = 'something else has started web before its time'
+
+  test.each([
+    ['kill', {}, 'web runs again', false, ['start']],
+    ['hang', {}, 'web goes on', false, ['unpause']],
+    ['kill', STARTED, started, true, []],
+    ['restart', STARTED, started, true, []],
+    ['kill', { ...STARTED, ...ENDED }, started, true, ['start']],
+    ['hang', { Paused: false }, 'something else has let web go on before its time', true, []],
+    ['hang', STARTED, 'web has ended during its hang, and something else has started it again', true, []],
+    ['hang', STOPPED, 'web has ended during its hang, with exit status 1', true, []],
+  ])('%s, and then %j', async (kind, meanwhile, says, isCutShort, mending) => {
+    const { hands, done, made, State } = handsOn()
+    const inForce = await hands.begin(fault(kind))
+    Object.assign(State, meanwhile)
+    expect([await inForce.mend(), inForce.wasCutShort?.(), done.slice(1)]).toEqual([says, isCutShort, mending])
+    expect(await inForce.harm?.()).toBe(meanwhile === STOPPED ? says : undefined)
+    expect([...made]).toEqual([])
+  })
+
+  test('and so is its end just after a hang', async () => {
+    const { hands, State } = handsOn()
+    const inForce = await hands.begin(fault('hang'))
+    await inForce.mend()
+    Object.assign(State, ENDED)
+    expect(await inForce.harm?.()).toBe('web went on, and has ended with exit status 1')
   })
 })
 
