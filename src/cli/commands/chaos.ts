@@ -5,15 +5,16 @@ import { type Command, Option } from 'commander'
 import { conduct, type Outcome, type Told } from '../../containers/chaos/conduct.ts'
 import { CAREFUL, KINDS, readKinds, sayFault } from '../../containers/chaos/kinds.ts'
 import { drawPlan, type Step } from '../../containers/chaos/plan.ts'
-import type { Target } from '../../containers/contract.ts'
 import { printableLine } from '../../reporting/printable.ts'
 import { count } from '../../reporting/time-words.ts'
 import { jobLabel } from '../../worlds/docker/cleanup/jobs.ts'
 import { runLabels } from '../../worlds/docker/cleanup/run-labels.ts'
+import { leftUnpaid } from '../../worlds/docker/cleanup/sweep.ts'
+import { sweepLeftovers } from '../../worlds/docker/cleanup/sweep-runs.ts'
 import { containerHands } from '../../worlds/docker/containers/hands.ts'
-import { findRunning } from '../../worlds/docker/containers/running.ts'
+import { findRunning, type Found } from '../../worlds/docker/containers/running.ts'
 import { whyAway } from '../../worlds/docker/containers/running-end.ts'
-import { findEngine } from '../../worlds/docker/engine/find-engine.ts'
+import { type Engine, findEngine } from '../../worlds/docker/engine/find-engine.ts'
 import type { ImageProgress } from '../../worlds/docker/images/recipe.ts'
 import { checkOf } from '../chaos/check.ts'
 import { oneCheck } from '../run-check.ts'
@@ -75,8 +76,15 @@ export async function chaosCommand(names: readonly string[], options: ChaosOptio
   if (typeof kinds === 'string') throw new UsageError(kinds)
   const engine = await findEngine()
   using _calls = engine.calls
-  const targets = await findRunning(engine.docker, { names, labels })
-  if (typeof targets === 'string') throw new UsageError(targets)
+  const owed = await mendFirst(engine, options)
+  const found = await findRunning(engine.docker, { names, labels }, owed)
+  if (typeof found === 'string') throw new UsageError(found)
+  const { targets } = found
+  const stuck = targets.filter(({ id }) => owed.has(id)).map(({ service }) => service)
+  if (stuck.length > 0 && options.dryRun !== true) {
+    warn(`${paint.red('seatrial:')} nothing begins, since ${stuck.join(', ')} could not be mended`)
+    return EXIT['harness-fault']
+  }
   const totalMs = options.seconds * 1_000
   const plan = drawPlan({
     ...{ services: targets.map(({ service }) => service), kinds, seed, atMost: options.atMost },
@@ -91,7 +99,7 @@ export async function chaosCommand(names: readonly string[], options: ChaosOptio
       options.seconds < options.each ? '--seconds is shorter than --each' : 'no container can be cut from itself'
     throw new UsageError(`no fault fits in: ${why}`)
   }
-  announce(targets, plan, { ...options, seed })
+  announce(found, plan, { ...options, seed })
   const width = Math.max(...targets.map(({ service }) => service.length))
   if (options.dryRun === true) {
     print()
@@ -126,8 +134,23 @@ export async function chaosCommand(names: readonly string[], options: ChaosOptio
   return EXIT[outcome.verdict]
 }
 
-function announce(targets: readonly Target[], plan: readonly Step[], { check, seed }: ChaosOptions): void {
+/**
+ * Mends what a run that was killed has left, but for a dry run.
+ * @returns the ids of the containers that are still to run again
+ */
+async function mendFirst(engine: Engine, { dryRun = false }: ChaosOptions): Promise<ReadonlySet<string>> {
+  const before = await leftUnpaid(engine)
+  if (!dryRun) for (const why of await sweepLeftovers(engine)) warn(why)
+  const owed = new Set((dryRun ? before : await leftUnpaid(engine)).map(({ id }) => id))
+  const names = before.filter(({ id }) => dryRun || !owed.has(id)).map(({ name }) => name)
+  if (names.length > 0)
+    print(`${dryRun ? 'to mend' : 'mended '}     ${names.join(', ')}: left stopped or paused by a run that was killed`)
+  return owed
+}
+
+function announce({ targets, leftOut }: Found, plan: readonly Step[], { check, seed }: ChaosOptions): void {
   print(`containers  ${targets.map(({ service }) => service).join(', ')}`)
+  if (leftOut.length > 0) print(`left out    ${leftOut.join(', ')}`)
   print(`faults      ${plan.length}, seed ${seed}`)
   print(`check       ${check === undefined ? 'none: nobody can say whether all is well' : printableLine(check)}`)
 }
@@ -144,7 +167,7 @@ function lineOf(told: Told, width: number): string {
   const who = `${at}  ${fault.service.padEnd(width)}  `
   if (told.kind === 'begins') return `${who}${sayFault(fault)}`
   const what = {
-    ...{ began: 'in force', ended: 'over' },
+    ...{ began: 'in force', ended: 'over', 'cut-short': paint.yellow('cut short') },
     ...{ refused: paint.yellow(`no ${sayFault(fault)}`), stuck: paint.red('NOT MENDED') },
   }
   return `${who}${what[told.kind]}: ${told.says}`

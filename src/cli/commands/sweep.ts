@@ -16,13 +16,13 @@ export async function sweepCommand({ after }: { readonly after?: number }): Prom
   const { retryFor } = await import('../../worlds/docker/engine/time-limits.ts')
   const { thisProcess } = await import('../../worlds/docker/cleanup/run-labels.ts')
   while (after !== undefined && thisProcess().startOf(after) !== undefined) await pause(LOOK_EVERY_MS)
-  const sweepAll = async (): Promise<string> => {
+  const sweepAll = async (): Promise<ExitCode> => {
     const engine = await findEngine()
     const { containers, networks, volumes, unsettled = [] } = await sweep(engine)
     for (const why of unsettled) warn(why)
     const kept = after === undefined ? await sweepImages(engine) : 0
-    return `removed ${containers} containers, ${networks} networks, ${volumes + kept} volumes`
+    print(`removed ${containers} containers, ${networks} networks, ${volumes + kept} volumes`)
+    return unsettled.length === 0 ? EXIT.holds : EXIT['harness-fault']
   }
-  print(after === undefined ? await sweepAll() : await retryFor(PATIENCE_MS, sweepAll))
-  return EXIT.holds
+  return after === undefined ? sweepAll() : retryFor(PATIENCE_MS, sweepAll)
 }

@@ -40,23 +40,49 @@ export function owedBy({ [OWED_LABEL]: id, [ENDING_LABEL]: ending }: Labels): Ow
   return id === undefined ? undefined : { id, ending }
 }
 
+/** A container that is not as it was yet. */
+export interface Unpaid {
+  readonly id: string
+  readonly name: string
+}
+
+/** @returns undefined: it runs as ever, or has been removed since */
+export async function unpaid(docker: Dockerode, { id, ending }: Owed): Promise<Unpaid | undefined> {
+  try {
+    const { Name, State } = await docker.getContainer(id).inspect()
+    return remedyFor(State, ending) && { id, name: Name.slice(1) }
+  } catch (error) {
+    if (statusOf(error) === 404) return undefined
+    throw error
+  }
+}
+
 /**
  * Gives back what is owed to a container. One that has been removed since is owed nothing.
  * @returns why that cannot be done, in a line for whoever has the container
  */
-export async function settle(docker: Dockerode, { id, ending }: Owed): Promise<string | undefined> {
+export async function settle(docker: Dockerode, owed: Owed): Promise<string | undefined> {
   try {
-    await runAgain(docker.getContainer(id), ending)
+    await runAgain(docker.getContainer(owed.id), owed.ending)
     return undefined
   } catch (error) {
-    return statusOf(error) === 404 ? undefined : `container ${id.slice(0, 12)} does not run again: ${oneLine(error)}`
+    // another sweep may have been quicker
+    const left = await unpaid(docker, owed).catch(() => ({ name: owed.id.slice(0, 12) }))
+    return left && `container ${left.name} does not run again: ${oneLine(error)}`
   }
 }
 
 /** Starts it if it has ended, or is still to end, and lets it go on if it is paused. */
 export async function runAgain(container: Dockerode.Container, ending?: string): Promise<void> {
-  const { State } = await container.inspect()
-  if (State.Paused) await container.unpause()
-  else if (!State.Running) await container.start()
-  else if (State.StartedAt === ending) await container.restart()
+  const remedy = remedyFor((await container.inspect()).State, ending)
+  if (remedy) await container[remedy]()
+}
+
+function remedyFor(
+  state: Dockerode.ContainerInspectInfo['State'],
+  ending: string | undefined,
+): 'unpause' | 'start' | 'restart' | undefined {
+  if (state.Paused) return 'unpause'
+  if (!state.Running) return 'start'
+  return state.StartedAt === ending ? 'restart' : undefined
 }

@@ -4,7 +4,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { oneLine, statusOf } from '../engine/errors.ts'
 import type { Engine } from '../engine/find-engine.ts'
-import { sweep } from './sweep.ts'
+import { sweep, type Swept } from './sweep.ts'
 import { retryFor, withTimeout } from '../engine/time-limits.ts'
 
 /** How long an engine that is away is waited for, in milliseconds: it may just be starting again. */
@@ -18,13 +18,16 @@ const LOOK_EVERY_MS = 1_000
 const TRIES = 3
 
 /** Done once per process: the sweep also removes whatever has this process's own number, and so would remove its later runs. */
-let deadRunsSwept: Promise<unknown> | undefined
+let deadRunsSwept: Promise<Swept | void> | undefined
 
 /** Runs of this process that could not be removed yet. */
 const unswept = new Set<string>()
 
-/** Removes what earlier runs left behind. What fails is tried again by the next run. */
-export async function sweepLeftovers(engine: Engine): Promise<void> {
+/**
+ * Removes what earlier runs left behind. What fails is tried again by the next run.
+ * @returns why containers of others that they had stopped do not run again
+ */
+export async function sweepLeftovers(engine: Engine): Promise<readonly string[]> {
   deadRunsSwept ??= sweep(engine).catch((error: unknown) => {
     // one that the engine does not give up, or that somebody else is removing, is in nobody's way
     if (statusOf(error) !== undefined)
@@ -32,11 +35,12 @@ export async function sweepLeftovers(engine: Engine): Promise<void> {
     deadRunsSwept = undefined
     throw error
   })
-  await deadRunsSwept
+  const swept = await deadRunsSwept
   for (const runId of [...unswept]) {
     await sweep(engine, { runId })
     unswept.delete(runId)
   }
+  return swept?.unsettled ?? []
 }
 
 /**

@@ -5,7 +5,7 @@ import type Dockerode from 'dockerode'
 import { statusOf } from '../engine/errors.ts'
 import type { Engine } from '../engine/find-engine.ts'
 import { runningJobs } from './jobs.ts'
-import { owedBy, settle } from './owed.ts'
+import { owedBy, settle, type Unpaid, unpaid } from './owed.ts'
 import { BESIDE_LABEL, IMAGES_LABEL, isLive, RUN_LABEL, thisProcess, type Labels } from './run-labels.ts'
 
 /** How many of each were removed, and the ids of live runs that were left alone. */
@@ -49,23 +49,11 @@ export async function sweep(engine: Engine, options: { readonly runId?: string }
     })
     await Promise.all(settled)
   }
-  const look = async (): Promise<{ readonly unused: readonly Leftover[]; readonly live: ReadonlySet<string> }> => {
-    const found = (await leftovers(engine.docker, label)).filter(({ id }) => !unsettled.has(id))
-    const jobs = await runningJobs(
-      engine.docker,
-      found.map(({ labels }) => labels),
-    )
-    const self = { ...thisProcess(), jobs }
-    const live = new Set(
-      runId === undefined
-        ? found.filter((leftover) => isLive(leftover.labels, leftover.createdMs, self)).map(runOf)
-        : [],
-    )
-    return { unused: found.filter((leftover) => !live.has(runOf(leftover))), live }
-  }
   let containers = 0
   for (;;) {
-    const { unused, live } = await look()
+    const found = (await leftovers(engine.docker, label)).filter(({ id }) => !unsettled.has(id))
+    const live = runId === undefined ? await liveRuns(engine.docker, found) : new Set<string>()
+    const unused = found.filter((leftover) => !live.has(runOf(leftover)))
     const removeAll = async (kind: Leftover['kind']): Promise<number> => {
       const unwanted = unused.filter((leftover) => leftover.kind === kind && !unsettled.has(leftover.id))
       const gone = await Promise.all(unwanted.map(removed))
@@ -81,6 +69,26 @@ export async function sweep(engine: Engine, options: { readonly runId?: string }
     const left = unsettled.size > 0 ? { unsettled: [...unsettled.values()] } : {}
     return { containers, networks, volumes, spared: [...live].toSorted(), ...left }
   }
+}
+
+/** The containers of others that runs which died have left stopped or paused, by name. Changes nothing. */
+export async function leftUnpaid({ docker }: Pick<Engine, 'docker'>): Promise<readonly Unpaid[]> {
+  const found = await leftovers(docker, RUN_LABEL)
+  const live = await liveRuns(docker, found)
+  const unused = found.filter((leftover) => !live.has(runOf(leftover)))
+  const owed = unused.flatMap(({ labels }) => owedBy(labels) ?? [])
+  const theirs = owed.filter(({ id }) => !unused.some((ours) => ours.id === id))
+  const left = await Promise.all(theirs.map((each) => unpaid(docker, each)))
+  return left.filter((each) => each !== undefined).toSorted((a, b) => (a.name < b.name ? -1 : 1))
+}
+
+async function liveRuns(docker: Dockerode, found: readonly Leftover[]): Promise<ReadonlySet<string>> {
+  const jobs = await runningJobs(
+    docker,
+    found.map(({ labels }) => labels),
+  )
+  const self = { ...thisProcess(), jobs }
+  return new Set(found.filter(({ labels, createdMs }) => isLive(labels, createdMs, self)).map(runOf))
 }
 
 /**

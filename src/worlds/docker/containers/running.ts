@@ -12,25 +12,47 @@ export interface Typed {
   readonly labels: readonly string[]
 }
 
-/** @returns those that run, by name; or what was typed that names none, in words */
-export async function findRunning(docker: Dockerode, { names, labels }: Typed): Promise<readonly Target[] | string> {
+export interface Found {
+  /** By name. */
+  readonly targets: readonly Target[]
+  /** Those that have the labels and do not run, as `web (paused)`. */
+  readonly leftOut: readonly string[]
+}
+
+/**
+ * @param owed the ids of those that count as running, since they are to run again
+ * @returns those that run; or what was typed that names none, in words
+ */
+export async function findRunning(
+  docker: Dockerode,
+  { names, labels }: Typed,
+  owed: ReadonlySet<string>,
+): Promise<Found | string> {
   const found = new Map<string, Target>()
+  const leftOut: string[] = []
   const self = new Set(Object.values(await jobLabel(docker)))
   for (const name of names) {
     const container = await inspect(docker, name)
     if (!container) return `there is no container ${name}`
-    if (!container.State.Running) return `${name} does not run`
+    if (!container.State.Running && !owed.has(container.Id)) return `${name} does not run`
     if (self.has(container.Id)) return `seatrial itself runs in ${name}`
     found.set(container.Id, { service: container.Name.slice(1), id: container.Id })
   }
   if (labels.length > 0) {
-    const all = await docker.listContainers({ filters: JSON.stringify({ label: labels, status: ['running'] }) })
+    const all = await docker.listContainers({ all: true, filters: JSON.stringify({ label: labels }) })
     const theirs = all.filter(({ Id, Labels }) => !(BESIDE_LABEL in Labels) && !self.has(Id))
-    if (theirs.length === 0) return `no container that runs has the label ${labels.join(' and ')}`
-    for (const { Id: id, Names } of theirs) found.set(id, { service: Names[0]?.slice(1) ?? id.slice(0, 12), id })
+    const running = theirs.filter(({ Id, State }) => State === 'running' || owed.has(Id))
+    if (running.length === 0) return `no container that runs has the label ${labels.join(' and ')}`
+    for (const each of running) found.set(each.Id, { service: nameOf(each), id: each.Id })
+    leftOut.push(...theirs.filter(({ Id }) => !found.has(Id)).map((each) => `${nameOf(each)} (${each.State})`))
   }
-  return [...found.values()].toSorted((a, b) => (a.service < b.service ? -1 : 1))
+  return {
+    targets: [...found.values()].toSorted((a, b) => (a.service < b.service ? -1 : 1)),
+    leftOut: leftOut.toSorted(),
+  }
 }
+
+const nameOf = ({ Id, Names }: Dockerode.ContainerInfo): string => Names[0]?.slice(1) ?? Id.slice(0, 12)
 
 async function inspect(docker: Dockerode, name: string): Promise<Dockerode.ContainerInspectInfo | undefined> {
   try {
