@@ -3,6 +3,7 @@
 
 import { shortestOf } from '../schedule/shortest.ts'
 import { IN_THE_SHORTEST, leftOpen, NEVER_DECIDED, NEVER_JUDGED, restsOnTheShortest } from './left-open.ts'
+import { LOST, stillLackedBy, unknownIn } from './missing.ts'
 import type { Find, HuntShare, HuntSummary, RunResult } from './result.ts'
 import { joinShares, missingOf } from './shares.ts'
 import { foremost } from './violations.ts'
@@ -34,10 +35,9 @@ export function joinHunts(hunts: readonly Hunted[], lost: readonly string[] = []
   const bugs = eachBug([...all, ...others])
   const runs = bugs.length > 0 ? bugs : standingFor(counted, shares)
   const sum = (of: (hunt: HuntSummary) => number): number => counted.reduce((total, { hunt }) => total + of(hunt), 0)
-  const lostBefore = counted.flatMap(({ hunt }) => {
-    const ofShares = missingOf(hunt.shares ?? [])
-    return (hunt.missing ?? []).filter((what) => !ofShares.includes(what))
-  })
+  // also of those that do not count: whichever stands for them has not read it either
+  const unknown = hunts.flatMap(({ hunt }) => unknownIn(hunt)).toSorted()
+  const lostBefore = [...unknown, ...counted.flatMap(({ hunt }) => stillLackedBy(hunt, shares))]
   const broken = counts(counted.map(({ hunt }) => hunt.broken ?? {}))
   const open = counts(counted.map(({ hunt }) => hunt.open ?? {}))
   const inVain = counts(counted.map(({ hunt }) => hunt.inVain ?? {}))
@@ -74,7 +74,7 @@ export function joinHunts(hunts: readonly Hunted[], lost: readonly string[] = []
 const failuresIn = ({ hunt, runs }: Hunted): readonly string[] =>
   runs.flatMap(({ judgement, origin }) => {
     const why = judgement.assumptions.find(({ broken }) => broken)?.broken?.why
-    return why === undefined ? [] : [`a run of seed ${origin?.seed ?? hunt.seed}, in which the harness failed (${why})`]
+    return why === undefined ? [] : [LOST.run(origin?.seed ?? hunt.seed, why)]
   })
 
 /** Each find in brief. Runs that found nothing are left out. */

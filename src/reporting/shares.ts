@@ -134,7 +134,7 @@ function eachOnce<T extends WithHunt>(hunts: readonly T[]): Counted<T> {
     hunted,
     hunt: { ...hunted.hunt, shares: (hunted.hunt.shares ?? []).map((share) => against(share, most.get(keyOf(share)))) },
   }))
-  for (const { hunted, hunt } of measured.toSorted(byExtent)) {
+  for (const { hunted, hunt } of withoutOutdone(measured).toSorted(byExtent)) {
     const parts = hunt.shares.flatMap(({ done, cut = [], ...about }) => {
       const key = keyOf(about)
       const known = all.get(key) ?? { about, parts: new Map<number, boolean>() }
@@ -144,7 +144,9 @@ function eachOnce<T extends WithHunt>(hunts: readonly T[]): Counted<T> {
     const again = parts.filter(({ known, index }) => known.has(index)).length
     if (again > 0 && again < parts.length) {
       const { seed } = hunt
-      throw new HuntsOverlap(`two results of seed ${seed} have some schedules in common, and each has some of its own`)
+      throw new HuntsOverlap(
+        `two results of seed ${seed} have some schedules in common, and each has some of its own: join the hunts themselves`,
+      )
     }
     if (again > 0) continue
     for (const { known, index, isWhole } of parts) known.set(index, isWhole)
@@ -152,6 +154,31 @@ function eachOnce<T extends WithHunt>(hunts: readonly T[]): Counted<T> {
   }
   return { counted: counted.toSorted(byPlace), shares: [...all.values()].map(shareOf) }
 }
+
+/** A merge that has only the beginning of a share gives way where the others have that whole, and all of its other shares too. */
+function withoutOutdone<T extends WithHunt>(hunts: readonly T[]): readonly T[] {
+  const left = new Set(hunts)
+  for (const hunted of hunts.toSorted(byExtent).toReversed()) {
+    const { shares = [], ended } = hunted.hunt
+    if (ended !== undefined || shares.every(({ cut = [] }) => cut.length === 0)) continue
+    const others = [...left].flatMap((other) => (other === hunted ? [] : (other.hunt.shares ?? [])))
+    if (areAmong(shares, others) && endsIn(others, shares).length > 0) left.delete(hunted)
+  }
+  return [...left]
+}
+
+/** Which of these shares were looked at to the end that the joined ones lack, in words. */
+export const endsIn = (shares: readonly HuntShare[], joined: readonly HuntShare[]): readonly string[] =>
+  shares.flatMap((share) => {
+    const { seed, of, done, runs = Infinity } = share
+    const alike = joined.filter((other) => keyOf(other) === keyOf(share) && runs >= (other.runs ?? 0))
+    const ends = alike.flatMap(({ cut = [] }) => cut.filter((index) => done.includes(index)))
+    return ends.length === 0 ? [] : [`${named(ends, of)} of seed ${seed}`]
+  })
+
+/** Whether nothing is missing among the joined shares of the hunts that these are parts of. */
+export const areWholeIn = (shares: readonly HuntShare[], joined: readonly HuntShare[]): boolean =>
+  shares.every((share) => joined.some((other) => keyOf(other) === keyOf(share) && other.done.length === other.of))
 
 /** The same for all parts of one hunt. */
 const keyOf = ({ seed, options, of }: Known['about']): string => JSON.stringify([seed, options, of])

@@ -5,9 +5,10 @@ import { join, relative, sep } from 'node:path'
 import type { Command } from 'commander'
 import { causeOf } from '../../invariants/fingerprint.ts'
 import { type Hunted, joinHunts, runOf } from '../../reporting/hunted.ts'
+import { unknownIn } from '../../reporting/missing.ts'
 import { printableLine } from '../../reporting/printable.ts'
-import type { RunResult } from '../../reporting/result.ts'
-import { HuntsOverlap, joinShares, mismatchesIn, overlapsIn, unequalRunsIn } from '../../reporting/shares.ts'
+import type { HuntShare, RunResult } from '../../reporting/result.ts'
+import { endsIn, HuntsOverlap, joinShares, mismatchesIn, overlapsIn, unequalRunsIn } from '../../reporting/shares.ts'
 import { EXIT, exitOf, type ExitCode, UsageError } from '../exit.ts'
 import { OF_A_RUN } from '../run-files.ts'
 import { writeHunt } from '../hunt-directory.ts'
@@ -25,6 +26,10 @@ export interface MergeOptions {
   readonly json?: boolean
 }
 
+interface Read extends Hunted {
+  readonly directory: string
+}
+
 export const mergeOptions = (command: Command): Command =>
   command.argument('<hunt...>', "the hunts' directories, or a folder that has them all")
 
@@ -36,7 +41,7 @@ export async function mergeCommand(given: readonly string[], { out, json = false
   const about = { startedAt: new Date(), world: 'sim', called: 'merged' } as const
   // first of all: if nothing comes of this, the verdict of an earlier one must not be taken for it
   using merged = openDirectory(out, about)
-  const hunts: (Hunted & { readonly directory: string })[] = []
+  const hunts: Read[] = []
   const lost: string[] = []
   for (const directory of directories) {
     try {
@@ -49,7 +54,11 @@ export async function mergeCommand(given: readonly string[], { out, json = false
   const { counted } = joinShares(hunts)
   const unequal = unequalRunsIn(counted.flatMap(({ hunt }) => hunt.shares ?? []))
   const { shares = [] } = joined.hunt
-  for (const why of [...mismatchesIn(shares), ...overlapsIn(shares), ...unequal]) {
+  const inVain = hunts.flatMap((read) => [
+    ...(counted.includes(read) ? [] : leftOut(read, shares)),
+    ...stillUnread(read),
+  ])
+  for (const why of [...mismatchesIn(shares), ...overlapsIn(shares), ...unequal, ...inVain]) {
     warn(`${paint.yellow('mind')}     ${printableLine(why)}`)
   }
   const [first] = joined.runs
@@ -63,11 +72,25 @@ export async function mergeCommand(given: readonly string[], { out, json = false
     runs: joined.runs.map((run) => ({ ...run, id })),
   })
   if (json) return show(result, written, true)
-  printJoined(result, hunts.length, await ownPromises())
+  await ownPromises() // for kinds of step of one's own: no result names those that were never applied
+  const invariants = hunts.flatMap(({ runs }) => runs).flatMap(({ judgement }) => judgement.invariants)
+  printJoined(result, hunts.length, { invariants })
   for (const { hunt, directory } of counted) if (hunt.asked !== undefined) printCutShort(hunt.asked, directory)
   showFiles(result, written)
   return exitOf(result.judgement.verdict)
 }
+
+/** The beginning of a share cannot be taken out of a merge's sums again, and would count twice beside the whole. */
+const leftOut = ({ hunt, directory }: Read, joined: readonly HuntShare[]): readonly string[] =>
+  endsIn(hunt.shares ?? [], joined).map(
+    (which) =>
+      `${directory}: left out, since another result has the beginning of ${which} in its sums; join the hunts themselves`,
+  )
+
+const stillUnread = ({ hunt, directory }: Read): readonly string[] =>
+  unknownIn(hunt).length === 0
+    ? []
+    : [`${directory}: what could not be read for it may be any hunt, and stays missing; join the hunts themselves`]
 
 function joinedFrom(hunts: readonly Hunted[], lost: readonly string[]): Hunted {
   try {

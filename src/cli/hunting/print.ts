@@ -17,6 +17,11 @@ import type { HuntJob } from './thread.ts'
 import { cutShortOf } from './unanswered.ts'
 import { describe, platformsOf, seconds } from './words.ts'
 
+/** A tally has only the ids of promises. These say what their cases are called. */
+interface Worded {
+  readonly invariants?: readonly { readonly id: string; readonly cases?: string }[]
+}
+
 export function printHunt(
   outcome: HuntOutcome,
   result: RunResult,
@@ -66,13 +71,13 @@ export function printCutShort(asked: number, where?: string): void {
 }
 
 /** The same of several hunts that were joined. */
-export function printJoined(result: RunResult, hunts: number, own: OwnPromises): void {
+export function printJoined(result: RunResult, hunts: number, worded: Worded): void {
   const { hunt, judgement } = result
   if (!hunt) return
   const tally = { ...hunt, judged: hunt.judged ?? {}, waiting: hunt.waiting ?? 0 }
   print(`${paint.dim('joined')}   ${count(hunts, 'hunt')}`)
   for (const what of hunt.missing ?? []) print(`${paint.red('missing')}  ${printableLine(what)}`)
-  if (judgement.verdict === 'holds') return printHeld(result, tally, own)
+  if (judgement.verdict === 'holds') return printHeld(result, tally, worded)
   print(render(result, 'terminal').trimEnd())
   print(`${paint.dim('hunted')}   ${describe(tally)}`)
 }
@@ -89,10 +94,29 @@ const whyQuiet = (quiet: HuntJob['quiet']): string =>
 const isLeftOut = (kind: string, { hunt }: RunResult): boolean =>
   hunt?.shares?.every(({ options }) => /--without (\S+)/.exec(options)?.[1]?.split(',').includes(kind)) ?? false
 
-function printHeld(result: RunResult, tally: HuntTally, own: OwnPromises): void {
+/** Of kinds that no config here has, a tally does not tell whether they are faults or actions. */
+function unknownInVain({ runs, steps, inVain = {} }: HuntTally): readonly string[] {
+  const { faults = [], actions = [] } = addedKinds()
+  const known = new Set([...faults, ...actions].map((kind) => kind.do))
+  return Object.entries(inVain)
+    .filter(([kind, times]) => !known.has(kind) && times >= (steps[kind] ?? 0))
+    .map(([kind, times]) => `no step "${kind}" was seen to take effect in ${count(runs, 'schedule')}: ${times} applied`)
+}
+
+/** Ours in their order, then all others that were counted: the config of this folder may be another than the hunts', or none. */
+const idsOf = (ours: readonly { readonly id: string }[], counted: object): readonly string[] => [
+  ...new Set([...ours.map(({ id }) => id), ...Object.keys(counted)]),
+]
+
+/** Ids come from a file. */
+const listed = (each: readonly string[]): string => printableLine(each.join(', '))
+
+function printHeld(result: RunResult, tally: HuntTally, worded: Worded): void {
   const { judgement, hunt } = result
-  const promises = [...invariants, ...(own.invariants ?? [])]
-  const situations = [...goals, ...(own.goals ?? [])]
+  const promises = idsOf(invariants, tally.judged)
+  const situations = idsOf(goals, tally.goals)
+  const words = [...invariants, ...judgement.invariants, ...(worded.invariants ?? [])]
+  const casesOf = (id: string): string => words.find((each) => each.id === id && each.cases)?.cases ?? 'case'
   const word = judgement.verdict === 'holds' ? `${paint.green('held')}  ` : paint.dim('hunted')
   const until = hunt?.ended === 'interrupted' ? ', until it was interrupted' : ''
   print(`${word}   ${describe(tally)}${until}`)
@@ -100,20 +124,21 @@ function printHeld(result: RunResult, tally: HuntTally, own: OwnPromises): void 
   const steps = Object.entries(tally.steps).toSorted(([, a], [, b]) => b - a)
   print(`${paint.dim('tried')}    ${steps.map(([kind, times]) => `${times} × ${kind}`).join(', ')}`)
   const broken = Object.entries(tally.broken ?? {}).map(([id, runs]) => `${id} (${count(runs, 'schedule')})`)
-  if (broken.length > 0) print(`${paint.red('broken')}   ${broken.join(', ')}: a hunt without --invariant shows how`)
-  const unbroken = promises.filter(({ id }) => tally.broken?.[id] === undefined)
-  const kept = unbroken.filter(({ id }) => (tally.judged[id] ?? 0) > 0)
-  const untried = unbroken.filter(({ id }) => (tally.judged[id] ?? 0) === 0)
-  print(
-    `${paint.dim('kept')}     ${kept.map(({ id, cases }) => `${id} (${count(tally.judged[id] ?? 0, cases)})`).join(', ')}`,
-  )
-  if (untried.length > 0) print(`${paint.yellow('untried')}  ${untried.map(({ id }) => id).join(', ')}`)
-  for (const says of untriedKinds(tally, addedKinds(), (kind) => !isLeftOut(kind, result)))
+  if (broken.length > 0) print(`${paint.red('broken')}   ${listed(broken)}: a hunt without --invariant shows how`)
+  const unbroken = promises.filter((id) => tally.broken?.[id] === undefined)
+  const kept = unbroken.filter((id) => (tally.judged[id] ?? 0) > 0)
+  const untried = unbroken.filter((id) => (tally.judged[id] ?? 0) === 0)
+  print(`${paint.dim('kept')}     ${listed(kept.map((id) => `${id} (${count(tally.judged[id] ?? 0, casesOf(id))})`))}`)
+  if (untried.length > 0) print(`${paint.yellow('untried')}  ${listed(untried)}`)
+  for (const says of [
+    ...untriedKinds(tally, addedKinds(), (kind) => !isLeftOut(kind, result)),
+    ...unknownInVain(tally),
+  ])
     print(`${paint.yellow('untried')}  ${printableLine(says)}`)
-  const met = situations.filter(({ id }) => (tally.goals[id] ?? 0) > 0)
-  const missed = situations.filter(({ id }) => (tally.goals[id] ?? 0) === 0)
-  print(`${paint.dim('met')}      ${met.map(({ id }) => `${id} (${tally.goals[id]})`).join(', ')}`)
-  if (missed.length > 0) print(`${paint.yellow('not met')}  ${missed.map(({ id }) => id).join(', ')}`)
+  const met = situations.filter((id) => (tally.goals[id] ?? 0) > 0)
+  const missed = situations.filter((id) => (tally.goals[id] ?? 0) === 0)
+  print(`${paint.dim('met')}      ${listed(met.map((id) => `${id} (${tally.goals[id]})`))}`)
+  if (missed.length > 0) print(`${paint.yellow('not met')}  ${listed(missed)}`)
   const { undecided, waiting, shortestUndecided: one } = tally
   if (undecided > waiting)
     print(
