@@ -216,7 +216,7 @@ withRedis('a campaign', () => {
     expect(hunt).toMatchObject({ runs: 192, shares: [{ of: 3, done: [1, 2, 3] }] })
     expect(second.said()).toContain('3 shares, 192 schedules')
     for (const { said } of [lead, killed, second]) expect(said()).not.toContain(SECRET)
-    expect(await connection.redis.keys('*')).toEqual([])
+    expect(await connection.redis.keys('*')).toEqual([`seatrial:hunt:${campaign?.id}:over`])
   })
 })
 

@@ -85,6 +85,27 @@ export class Keys {
     await this.#ifStill(campaign, 'SET', JSON.stringify(campaign), 'PX', KEPT_MS)
   }
 
+  /**
+   * Leaves a mark in place of its key, for as long as that would have been kept: a worker may look late. In one step, so that nobody
+   * finds neither, and one that a full server still takes.
+   */
+  async end(campaign: Campaign): Promise<void> {
+    const mark = this.#markOf(campaign)
+    await this.#ifStill(campaign, 'RENAME', mark)
+    await this.#redis.set(mark, '', 'PX', KEPT_MS, 'XX').catch((error: unknown) => {
+      if (!isRefusal(error)) throw error // it marks the end with the campaign's text in it too
+    })
+  }
+
+  /** Of one that is gone: whether whoever led it has ended it. A server that loses or evicts its data leaves no mark. */
+  async hasEnded(campaign: Campaign): Promise<boolean> {
+    return (await this.#redis.exists(this.#markOf(campaign))) > 0
+  }
+
+  #markOf({ id }: Campaign): string {
+    return `${this.#own}:${id}:over`
+  }
+
   /** A later campaign may have the name by now, and is left alone. */
   async #ifStill({ id }: Campaign, command: string, ...rest: readonly (string | number)[]): Promise<void> {
     await this.#redis.eval(IF_IT_HAS, 1, this.#own, `"id":${JSON.stringify(id)}`, command, ...rest)

@@ -5,6 +5,7 @@ import { randomUUID } from 'node:crypto'
 import { once } from 'node:events'
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Hunted } from '../../reporting/hunted.ts'
+import { LOST } from '../../reporting/missing.ts'
 import type { HuntEnd } from '../../reporting/result.ts'
 import { UsageError } from '../exit.ts'
 import { type Campaign, Keys, queueOf, type Share, shareId } from './campaign.ts'
@@ -132,8 +133,8 @@ export class Lead {
     }
     await this.#joined.hear()
     const failed = await this.#queue.getFailed()
-    const lost = failed.map(({ data, failedReason }) => `share ${data.share} (${failedReason})`)
-    if (this.#isGone) lost.push('what was left when the campaign vanished from the server')
+    const lost = failed.map(({ data, failedReason }) => LOST.share(data.share, failedReason))
+    if (this.#isGone) lost.push(LOST.vanished)
     return { end, lost }
   }
 
@@ -142,7 +143,13 @@ export class Lead {
     this.#failure = reasonOf(error)
     this.#connection.hear(error)
     await this.#joined.hear().catch(() => {}) // a server that takes nothing may still tell
-    return { end: 'interrupted', lost: [`what was left when the campaign could not be led on (${this.#failure})`] }
+    return { end: 'interrupted', lost: [LOST.unled(this.#failure)] }
+  }
+
+  /** As `forget`, of one that has come to its end: its workers can tell that, unless it had vanished before. */
+  async end(): Promise<void> {
+    await this.#keys.end(this.#campaign)
+    await this.forget()
   }
 
   /** Takes the campaign away from the server. It leaves last, or one who waits to lead would fill what is being emptied. */
@@ -207,7 +214,7 @@ interface Ended {
 async function unanswered(signal: AbortSignal): Promise<Ended> {
   if (!signal.aborted) await once(signal, 'abort')
   await pause(PATIENCE_MS, undefined, { ref: false })
-  return { end: 'interrupted', lost: ['what the server had when it stopped answering'] }
+  return { end: 'interrupted', lost: [LOST.unanswered] }
 }
 
 /** Shares that nobody was to judge any more are not missing: once its time is up it is whole, as any hunt is. */

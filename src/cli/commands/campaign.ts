@@ -97,7 +97,8 @@ async function leadCampaign(job: HuntJob, options: LeadOptions): Promise<ExitCod
     const unfit = worker?.unfit()
     if (failure !== undefined && !unfit) throw new QueueUnavailable(at(options, failure))
     await worker?.giveUp()
-    await lead.forget() // there is nothing to go on from, and it would be in the way of the next one
+    // there is nothing to go on from, and it would be in the way of the next one
+    await (unfit ? lead.forget() : lead.end())
     throw unfit ?? new QueueUnavailable(['no share of the campaign was judged', ...lead.lost.slice(0, 1)].join(': '))
   }
   const id = runId(about)
@@ -119,7 +120,7 @@ async function leadCampaign(job: HuntJob, options: LeadOptions): Promise<ExitCod
   }
   await worker?.stop() // only now: the server may be away
   const isOver = !signal.aborted && !written.lost.has('result.json')
-  await (isOver ? lead.forget() : lead.leave())
+  await (isOver ? lead.end() : lead.leave())
   if (!isOver && !json) print(goesOn())
   return signal.aborted ? EXIT.interrupted : exitOf(result.judgement.verdict)
 }
@@ -169,6 +170,10 @@ async function joinCampaign(options: CampaignOptions, isTyped: (name: string) =>
   if (unfit) throw unfit
   if (signal.aborted) return EXIT.interrupted
   connection.refused.throwIfAborted()
+  if (!(await keys.hasEnded(campaign))) {
+    const why = 'the server has lost or evicted it, or it was taken away'
+    throw new QueueUnavailable(at(options, `the campaign "${name}" has vanished unfinished: ${why}`))
+  }
   return EXIT.holds
 }
 
