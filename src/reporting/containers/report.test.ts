@@ -74,7 +74,17 @@ test('nothing is said to hold through faults that were refused, or without the l
   )
 })
 
-test('nor of a hunt that has come to no fault, or with none of them to the last check', async () => {
+test('a run that holds names the fault that something else has ended', async () => {
+  const result = await resultOf(['1s', '3s'].map((at) => ({ at, do: 'hang', service: 'c', for: '1s' })))
+  const events = result.trial.events.map((event) =>
+    event.kind === 'fault.ended' && event.step === 2 ? { ...event, seen: 'b ran', cutShort: true as const } : event,
+  )
+  expect(containerSummary({ ...result, trial: { ...result.trial, events } }, { colour: false })).toMatch(
+    /^✔ HOLDS .*through 1 fault\.[^]*! step 2 was cut short: b ran\n/,
+  )
+})
+
+test('nothing is said to hold of a hunt that has come to no fault, or with none of them to the last check', async () => {
   const { trial } = await resultOf([])
   expect(verdictOf(trial, { faults: {}, checked: 0 })).toBe('undecided')
   expect(verdictOf(trial, { faults: { cut: 2 }, checked: 0 })).toBe('undecided')

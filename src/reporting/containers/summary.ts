@@ -1,6 +1,7 @@
 // A run or a hunt on people's own containers, for a terminal.
 
 import { createColors } from 'picocolors'
+import { cutShortIn } from '../../containers/trial/events.ts'
 import type { ContainerResult } from '../../containers/trial/result.ts'
 import { VERDICT_SIGNS, VERDICT_WORDS } from '../headline.ts'
 import { printableLine, shortened } from '../printable.ts'
@@ -40,7 +41,7 @@ export function containerSummary(result: ContainerResult, { colour }: { readonly
     again === undefined ? [] : [again],
     verdict === 'violated' ? storyLines(result, colours) : [],
     promiseLines(result, colours),
-    refusedLines(result),
+    [...refusedLines(result), ...cutShortLines(result)],
     [`${colours.dim('replay')}   ${replay}`],
   ]
   return `${blocks
@@ -99,3 +100,8 @@ function refusedLines({ hunt, trial }: ContainerResult): readonly string[] {
       )
   return refused.map(([what, why]) => `  ! ${what} was not tried: ${shortened(printableLine(why), LONGEST)}`)
 }
+
+const cutShortLines = ({ trial }: ContainerResult): readonly string[] =>
+  [...cutShortIn(trial.events)].map(
+    ([step, by]) => `  ! step ${step} was cut short: ${shortened(printableLine(by), LONGEST)}`,
+  )
