@@ -1,4 +1,5 @@
 import { afterEach, expect, jest, test } from '@jest/globals'
+import type { SetPolicy } from '../actions/set-policy.ts'
 import type { Topology } from '../machine/topology.ts'
 import { QUICK } from '../machine/tuning.ts'
 import type { GroupFigures } from '../planning/figures.ts'
@@ -13,11 +14,16 @@ const spread = (median: number, most = median) => ({ median, most })
 
 const following = { machines: cluster({ both: 3 }).machines.map((machine) => ({ ...machine, channel: 'stable' })) }
 
-function printed(group: Partial<GroupFigures>, plan: Partial<Plan> = {}, topology: Topology = following): string {
+function printed(
+  group: Partial<GroupFigures>,
+  plan: Partial<Plan> = {},
+  topology: Topology = following,
+  policies: readonly SetPolicy[] = [],
+): string {
   const write = jest.spyOn(process.stdout, 'write').mockReturnValue(true).mockClear()
   const figures = { half: spread(HOUR), all: spread(2 * HOUR, 50 * HOUR), wait: spread(0), left: spread(0) }
   const groups = [{ group: '', machines: 3, hasWindows: false, curve: [0, 0.5, 1], ...figures, ...group }]
-  printPlan({ topology, tuning: QUICK }, [
+  printPlan({ topology, tuning: QUICK, policies }, [
     { max: 1, rollouts: 10, spanMs: 50 * HOUR, groups, broken: {}, losses: [], freezes: [], ...plan },
   ])
   return write.mock.calls.map(([text]) => text).join('')
@@ -95,4 +101,32 @@ test('a release is not said to reach machines that take no updates', () => {
   const text = printed({}, {}, { machines: [{ ...first!, group: 'shop', channel: undefined }, ...others] })
   expect(text).toContain('A release reaches 2 of 3 machines, in')
   expect(text).toContain('Without a channel a machine takes no updates: shop\n')
+})
+
+test('a blackout in which the server stops the release says so, also where other rollouts were given up', () => {
+  const freezes = [{ dates: '2026-12-24', allMs: Infinity, stopped: ['stable'] }]
+  expect(printed({}, { freezes, cutMs: HOUR })).toMatch(
+    /begins: the update server stops stable, until somebody sets updatesEnabled again:\n +in safeMode, .* blackout/,
+  )
+})
+
+test('a channel whose updates are switched off is named with its groups, unless a later step switches them on', () => {
+  const text = (track: string, ...enabled: boolean[]) =>
+    printed(
+      {},
+      {},
+      following,
+      enabled.map((updatesEnabled) => ({ do: 'set-policy', track, policy: { updatesEnabled } })),
+    )
+  expect(text('stable', false)).toContain(
+    'With updatesEnabled false the update server grants no update on stable: default\n',
+  )
+  expect(text('stable', false, true) + text('beta', false)).not.toContain('updatesEnabled')
+})
+
+test('a promise that broke only with a release at a window’s edge is said with that time', () => {
+  const atWindows = [{ publishedAt: '2026-01-06T15:00:00Z', broken: ['etcd-quorum'] }]
+  expect(printed({}, { broken: { 'etcd-quorum': 1 }, atWindows })).toContain(
+    'etcd-quorum broke with the publication at 15:00 UTC on Tue 6 Jan\n',
+  )
 })

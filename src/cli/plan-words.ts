@@ -1,9 +1,10 @@
 // A rollout's plan as a table and a picture.
 
 import { type MachineSpec, strategyOf, type Topology } from '../machine/topology.ts'
+import { localTime, startOf } from '../machine/window.ts'
 import type { GroupFigures, Spread } from '../planning/figures.ts'
 import type { Plan } from '../planning/plan.ts'
-import { hasSeasons, type Planned, takingPart } from '../planning/rollout.ts'
+import { hasSeasons, type Planned, policiesOf, takingPart } from '../planning/rollout.ts'
 import { count, spell } from '../reporting/time-words.ts'
 import { paint, print } from './terminal.ts'
 
@@ -17,7 +18,7 @@ export function printPlan(setting: Planned, plans: readonly Plan[]): void {
   const [first] = plans
   if (!first) return
   print(
-    `${whatHappens(first, topology)}, in ${count(first.rollouts, 'simulated rollout')} from any time of the ${hasSeasons(topology) ? 'year' : 'week'}.`,
+    `${whatHappens(first, topology)}, in ${count(first.rollouts, 'simulated rollout')} from any time of the ${hasSeasons(setting) ? 'year' : 'week'}.`,
   )
   print()
   const rows = plans.flatMap((plan) => plan.groups.map((group) => rowOf(plan, group, setting)))
@@ -26,7 +27,7 @@ export function printPlan(setting: Planned, plans: readonly Plan[]): void {
     ['group', 'at once', `half ${done}`, `all ${done}`, 'longest wait for others', 'left when the window closed'],
     ...rows,
   ])
-  printIdle(first, topology)
+  printIdle(first, setting)
   printPictures(first, plans)
   for (const plan of plans) printStopped(plan, plans)
   for (const plan of plans) printLosses(plan, plans)
@@ -48,9 +49,13 @@ function whatHappens({ withoutUpdates }: Plan, topology: Topology): string {
     : `A release reaches ${machines}`
 }
 
-function printBroken({ max, rollouts, broken, losses, freezes }: Plan): void {
+function printBroken(plan: Plan): void {
+  const { max, rollouts, broken, losses, freezes, atWindows = [] } = plan
   for (const [id, times] of Object.entries(broken)) {
     const apart = [
+      ...atWindows.flatMap(({ publishedAt, broken }) =>
+        broken.includes(id) ? [`with the ${wordsOf(plan).start} at ${localTime(startOf(publishedAt), 'UTC')}`] : [],
+      ),
       ...losses.flatMap((loss) => (loss.broken?.includes(id) ? [`when ${loss.machine} never came back`] : [])),
       ...freezes.flatMap((freeze) => (freeze.broken?.includes(id) ? [`with the blackout of ${freeze.dates}`] : [])),
     ]
@@ -62,7 +67,8 @@ function printBroken({ max, rollouts, broken, losses, freezes }: Plan): void {
 }
 
 /** Why no time would do for some groups. */
-function printIdle({ withoutUpdates }: Plan, { machines }: Topology): void {
+function printIdle({ withoutUpdates }: Plan, setting: Planned): void {
+  const { machines } = setting.topology
   const say = (why: string, isIdle: (machine: MachineSpec) => boolean): void => {
     const groups = new Set(machines.filter(isIdle).map(({ group }) => nameOf(group)))
     if (groups.size === 0) return
@@ -74,6 +80,10 @@ function printIdle({ withoutUpdates }: Plan, { machines }: Topology): void {
     ({ strategy }) => strategy === 'off',
   )
   if (!withoutUpdates) say('Without a channel a machine takes no updates', ({ channel }) => channel === undefined)
+  for (const [track, { updatesEnabled }] of policiesOf(setting)) {
+    if (updatesEnabled) continue
+    say(`With updatesEnabled false the update server grants no update on ${track}`, ({ channel }) => channel === track)
+  }
 }
 
 function printPictures(first: Plan, plans: readonly Plan[]): void {
@@ -156,21 +166,25 @@ function printStopped(plan: Plan, plans: readonly Plan[]): void {
     print(
       `${plans.length > 1 ? `With ${atOnce(plan)} at once, the` : 'The'} update server stopped ${track} in ${count(times, 'rollout')} of ${plan.rollouts}, ${UNTIL_ENABLED}:`,
     )
-    print('  in safeMode, updates took longer than updateTimeoutMs, which counts the wait for the window and the lock')
+    print(`${TIMED_OUT} the window and the lock`)
   }
 }
 
+const TIMED_OUT = '  in safeMode, updates took longer than updateTimeoutMs, which counts the wait for'
 const UNTIL_ENABLED = 'until somebody sets updatesEnabled again'
 
 function printFreezes(plan: Plan, plans: readonly Plan[]): void {
   if (plan.freezes.length > 0) print()
   const { done, started } = wordsOf(plan)
   const when = plans.length > 1 ? `With ${atOnce(plan)} at once, ${started.toLowerCase()}` : started
-  for (const { dates, allMs } of plan.freezes) {
+  for (const { dates, allMs, stopped } of plan.freezes) {
+    const begins = `${when} as the blackout of ${dates} begins`
     const never = plan.cutMs === undefined ? 'never' : 'later than was simulated'
-    print(
-      `${when} as the blackout of ${dates} begins: all ${done} ${allMs === Infinity ? never : `${after(allMs)} later`}`,
-    )
+    if (stopped === undefined || allMs < Infinity)
+      print(`${begins}: all ${done} ${allMs === Infinity ? never : `${after(allMs)} later`}`)
+    if (stopped === undefined) continue
+    print(`${begins}: the update server stops ${stopped.join(', ')}, ${UNTIL_ENABLED}:`)
+    print(`${TIMED_OUT} the end of the blackout`)
   }
 }
 

@@ -3,7 +3,7 @@
 import type { Event, MachineId } from '../history/event.ts'
 import { startOf, windowOf } from '../machine/window.ts'
 import { openAround } from '../locksmith/window.ts'
-import type { Schedule } from '../schedule/schedule.ts'
+import type { Schedule, Step } from '../schedule/schedule.ts'
 import type { PolicyDenial } from '../updates/rollout/rollout.ts'
 import { PUBLISHED_AT_MS } from './rollout.ts'
 
@@ -18,6 +18,15 @@ export interface Rollout {
   readonly stopped: readonly string[]
   /** It was given up so long after the publication, while more time might have brought more; undefined: it came to its end. */
   readonly cutMs: number | undefined
+  /** How long its machines took to start: the release is published so much later. */
+  readonly startMs: number
+  /** The first step of the cluster's policy that was not carried out. */
+  readonly refusal: Refusal | undefined
+}
+
+export interface Refusal {
+  readonly step: Step
+  readonly why: string
 }
 
 export interface Arrival {
@@ -42,6 +51,16 @@ const STOPS: PolicyDenial = 'error-maxTimedOutUpdatesLimitReached'
 export const stoppedIn = (events: readonly Event[]): readonly string[] => [
   ...new Set(events.flatMap((event) => (event.kind === 'update.checked' && event.why === STOPS ? [event.track] : []))),
 ]
+
+export function refusalIn({ steps }: Schedule, events: readonly Event[]): Refusal | undefined {
+  for (const event of events) {
+    if (event.kind !== 'step.skipped' && (event.kind !== 'operator.answered' || event.outcome !== 'fail')) continue
+    const step = steps[event.step - 1]
+    if (step?.do === 'set-policy' || step?.do === 'set-max')
+      return { step, why: event.kind === 'step.skipped' ? event.why : event.detail }
+  }
+  return undefined
+}
 
 export function arrivalsIn({ topology, startsAt }: Schedule, events: readonly Event[]): readonly Arrival[] {
   const published = publishedAt(events)

@@ -2,12 +2,11 @@ import { expect, test } from '@jest/globals'
 import type { MachineSpec, Topology } from '../machine/topology.ts'
 import { REALISTIC_UPDATES } from '../machine/tuning.ts'
 import { cluster } from '../schedule/arbitrary.ts'
-import { parseSchedule } from '../schedule/codec.ts'
 import type { Limits } from '../schedule/own-policy.ts'
 import type { Policy } from '../updates/rollout/policy.ts'
-import { simWorld } from '../worlds/sim/sim-world.ts'
-import { plan, type Plan, simulated } from './plan.ts'
-import { type Planned, rolloutOf } from './rollout.ts'
+import { machinesOf, planFor } from './plan-fixture.ts'
+import type { Plan } from './plan.ts'
+import { rolloutOf } from './rollout.ts'
 
 const pool = (having: Partial<MachineSpec> = {}): Topology => ({
   machines: cluster({ members: 1, workers: 3 }).machines.map((machine) =>
@@ -17,14 +16,6 @@ const pool = (having: Partial<MachineSpec> = {}): Topology => ({
 
 const planned = (topology: Topology, max?: number, tuning = REALISTIC_UPDATES, limits?: Limits): Plan =>
   planFor({ topology, tuning, limits }, max)
-
-function planFor(setting: Planned, max?: number): Plan {
-  const planning = plan(setting, 3, max)
-  for (let next = planning.next(); ;) {
-    if (next.done) return next.value
-    next = planning.next(next.value.map((asked) => simulated(simWorld, setting, asked)))
-  }
-}
 
 const appOf = ({ groups }: Pick<Plan, 'groups'>) => groups.find(({ group }) => group === 'app')!
 
@@ -63,15 +54,22 @@ test('a wait that is not over at the end is not none', () => {
   expect(wait).toEqual({ median: Infinity, most: Infinity })
 })
 
-test('where clocks change for the summer rollouts begin in every month, and else in one week', () => {
-  const months = (timeZone: string) => {
-    const setting = {
-      topology: pool({ window: { start: '04:00', length: '1h' }, timeZone }),
-      tuning: REALISTIC_UPDATES,
-    }
-    return new Set(Array.from({ length: 52 }, (_, number) => rolloutOf(setting, number).startsAt?.slice(5, 7))).size
-  }
-  expect([months('Europe/Berlin'), months('Asia/Tokyo')]).toEqual([12, 1])
+const stepsFor = (...policies: Partial<Policy>[]) =>
+  policies.map((policy) => ({ do: 'set-policy', track: 'stable', policy }) as const)
+
+const NIGHTLY = { start: '04:00', length: '1h' }
+
+test.each<[string, Partial<MachineSpec>, Partial<Policy>[], number]>([
+  ['a machine in Berlin', { window: NIGHTLY, timeZone: 'Europe/Berlin' }, [], 12],
+  ['a machine in Tokyo', { window: NIGHTLY, timeZone: 'Asia/Tokyo' }, [], 1],
+  ['a window of Berlin', { window: { ...NIGHTLY, zone: 'Europe/Berlin' } }, [], 12],
+  ['an office where it is at first', {}, [{ officeHours: true }], 12],
+  ['an office that moved to Tokyo', {}, [{ officeHours: true }, { timeZone: 'Asia/Tokyo' }], 1],
+  ['a server without office hours', {}, [{ timeZone: 'Europe/Berlin' }], 1],
+])('where clocks change for the summer rollouts begin in every month: %s', (_, having, policies, months) => {
+  const setting = { topology: pool(having), tuning: REALISTIC_UPDATES, policies: stepsFor(...policies) }
+  const starts = Array.from({ length: 52 }, (_, number) => rolloutOf(setting, number).startsAt?.slice(5, 7))
+  expect(new Set(starts).size).toBe(months)
 })
 
 test('a release waits for the end of a blackout, and other weeks know of none', () => {
@@ -173,6 +171,22 @@ test('in safe mode the wait for a window stops the rollout, unless updates have 
   expect(patient.losses).toMatchObject([{ stops: 'stable' }])
 })
 
+test('that safe mode stops a release in a blackout is told of the blackout', () => {
+  const policy = { safeMode: true, updateTimeoutMs: 48 * 3_600_000 }
+  const { stopped, freezes } = under(policy, pool({ blackout: ['2026-12-20..2027-01-03'] }))
+  expect([stopped, freezes]).toMatchObject([undefined, [{ allMs: Infinity, stopped: ['stable'] }]])
+})
+
+test('there is no plan without a policy that the server refuses after those before it', () => {
+  const policies = stepsFor({ timeZone: '' }, { officeHours: true })
+  expect(() => planFor({ topology: pool(), tuning: REALISTIC_UPDATES, policies })).toThrow(
+    expect.objectContaining({
+      step: expect.objectContaining(policies[1]!),
+      message: expect.stringContaining('need a time zone'),
+    }),
+  )
+})
+
 test('a policy that breaks a promise is told', () => {
   const members = cluster({ both: 3 }).machines.map((machine) => ({ ...machine, channel: 'stable' }))
   const longBoots = { ...REALISTIC_UPDATES, bootMs: 30 * 60_000 }
@@ -180,8 +194,7 @@ test('a policy that breaks a promise is told', () => {
   expect(planned({ machines: members }, 3, longBoots).broken['etcd-quorum']).toBeGreaterThan(0)
 })
 
-const fileOf = (groups: object): Topology =>
-  parseSchedule(JSON.stringify({ seatrial: 'cluster', version: 1, groups: { etcd: 3, ...groups } })).topology
+const fileOf = (groups: object): Topology => machinesOf({ etcd: 3, ...groups })
 
 test('a promise that breaks only once a machine is gone counts, and that others wait for it does not', () => {
   const topology = fileOf({ app: { machines: 2 } })

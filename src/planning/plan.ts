@@ -1,16 +1,18 @@
-// How a rollout goes on a cluster: many times as it should, and once for each group with a machine that never comes back.
+// How a rollout goes on a cluster: many times as it should, and for each group with a machine that never comes back.
 
-import type { MachineId } from '../history/event.ts'
 import { violatedBy } from '../harness/judge.ts'
 import { runTrialNow } from '../harness/trial.ts'
 import { reference } from '../machine/reference.ts'
-import { groupsOf, hasUpdates, machineOf, majorityOf, membersOf, type Topology } from '../machine/topology.ts'
-import { unlockCommand } from '../machine/unlock-command.ts'
+import { groupsOf, hasUpdates } from '../machine/topology.ts'
+import { startingAt } from '../machine/window.ts'
+import type { Step } from '../schedule/schedule.ts'
 import type { InstantWorld } from '../worlds/world.ts'
-import { type Arrival, arrivalsIn, publishedAt, type Rollout, stoppedIn } from './arrivals.ts'
+import { arrivalsIn, publishedAt, type Refusal, refusalIn, type Rollout, stoppedIn } from './arrivals.ts'
 import { inFull } from './blackouts.ts'
 import { type GroupFigures, figuresOf, spanOf } from './figures.ts'
-import { type Planned, publishedIn, rolloutOf, type RolloutOptions, takingPart } from './rollout.ts'
+import { type Loss, lossOf, worstOf } from './losses.ts'
+import { edgesOf, leadingIn } from './orders.ts'
+import { type Planned, PUBLISHED_AT_MS, publishedIn, rolloutOf, type RolloutOptions } from './rollout.ts'
 
 export interface Plan {
   /** How many machines of a group may reboot at once; undefined: as the cluster's limits say. */
@@ -23,12 +25,21 @@ export interface Plan {
   /** Some rollouts were given up, the shortest after so long: what did not happen in them may take longer. Absent: none was. */
   readonly cutMs?: number
   readonly groups: readonly GroupFigures[]
-  /** In how many rollouts each promise broke, with those of the losses and freezes that name it. */
+  /** In how many rollouts each promise broke, with those of the losses, freezes and windows that name it. */
   readonly broken: Readonly<Record<string, number>>
   /** In how many the update server stopped each track. Absent: in none. */
   readonly stopped?: Readonly<Record<string, number>>
   readonly losses: readonly Loss[]
   readonly freezes: readonly Freeze[]
+  /** Absent: nothing broke at a window's edge that the other rollouts keep. */
+  readonly atWindows?: readonly AtWindow[]
+}
+
+/** Promises that broke only with a release that was published as a window closed or opened. Each is named once. */
+interface AtWindow {
+  /** `2026-01-06T15:00:00Z` */
+  readonly publishedAt: string
+  readonly broken: readonly string[]
 }
 
 /** What becomes of a release that is published as dates begin on which machines do not reboot. */
@@ -39,25 +50,8 @@ export interface Freeze {
   readonly allMs: number
   /** The promises that broke. Absent: none. */
   readonly broken?: readonly string[]
-}
-
-/** The first machine of a group that reboots never comes back. */
-export interface Loss {
-  readonly group: string
-  readonly machine: MachineId
-  /** Of the others in its group. */
-  readonly others: number
-  readonly stuck: number
-  /** Machines of other groups that come after it, or after others that wait for it. */
-  readonly waiting: number
-  /** The store has no majority without it: no group goes on, and nothing that is typed is heard. */
-  readonly losesStore: boolean
-  /** The track that the update server stops, as the machine's update runs out of time. Absent: none. */
-  readonly stops?: string
-  /** The promises that broke as the others went on, and that the same rollout keeps without the loss. Absent: none. */
-  readonly broken?: readonly string[]
-  /** What to type, so that they go on. */
-  readonly remedy: string
+  /** The tracks that the update server stopped. Absent: none. */
+  readonly stopped?: readonly string[]
 }
 
 /** A rollout that a plan wants to know of. */
@@ -78,45 +72,70 @@ export function simulated(world: InstantWorld, setting: Planned, { number, ...op
     stuck: waits.flatMap(({ machines, forGood }) => (forGood ? machines : [])),
     stopped: stoppedIn(recording.events),
     cutMs: isCut ? recording.endedAt - publishedAt(recording.events) : undefined,
+    startMs: publishedAt(recording.events) - PUBLISHED_AT_MS,
+    refusal: refusalIn(schedule, recording.events),
+  }
+}
+
+/** A step of the cluster's policy was not carried out: the figures would be those of another cluster. */
+export class PolicyRefused extends Error {
+  readonly code = 'POLICY_REFUSED'
+  readonly step: Step
+
+  constructor({ step, why }: Refusal) {
+    super(why)
+    this.step = step
   }
 }
 
 /** Yields rollouts, none of which needs another, and is resumed with how they went, in the same order. */
-export function* plan(
-  setting: Planned,
-  rollouts: number,
-  max?: number,
-): Generator<readonly Asked[], Plan, readonly Rollout[]> {
-  const { topology, limits } = setting
-  const ordinary = yield Array.from({ length: rollouts }, (_, number) => ({ number, max }))
-  const arrivals = ordinary.map((rollout) => rollout.arrivals)
-  const [first = []] = arrivals
+type Planning<T> = Generator<readonly Asked[], T, readonly Rollout[]>
 
-  const gone = groupsOf(topology).flatMap((group) => {
-    const lost = firstOf(group, first)
-    return lost === undefined ? [] : [{ group, lost }]
-  })
+type Tried<A extends Asked = Asked> = Rollout & { readonly asked: A }
+
+function* tried<A extends Asked>(all: readonly A[]): Planning<readonly Tried<A>[]> {
+  const rollouts = yield all
+  return all.flatMap((asked, index) => (rollouts[index] ? [{ ...rollouts[index], asked }] : []))
+}
+
+/** @throws PolicyRefused */
+export function* plan(setting: Planned, rollouts: number, max?: number): Planning<Plan> {
+  const { topology } = setting
+  // one ahead of the others, so that nobody waits for a hundred to hear of a refusal
+  const ahead = yield* tried([{ number: 0, max }])
+  const { refusal, startMs = 0, arrivals: first = [] } = ahead[0] ?? {}
+  if (refusal) throw new PolicyRefused(refusal)
   const blackouts = [...new Set(topology.machines.flatMap(({ blackout = [] }) => blackout))]
-  const others = yield [
-    ...gone.map(({ lost }) => ({ number: 0, max, lost })),
+  const others = yield* tried<Asked>([
+    ...Array.from({ length: rollouts - 1 }, (_, index) => ({ number: index + 1, max })),
+    ...edgesOf(setting).map(({ at, asking }) => ({ number: 0, max, at: at - startMs, asking })),
     ...blackouts.map((blackout) => ({ number: 0, max, blackout })),
-  ]
-  const losses = gone.map(({ group, lost }, index): Loss => ({
-    ...lossOf(topology, others[index], group, lost, max ?? limits?.[group]),
-    ...naming(others[index]?.broken.filter((id) => !ordinary[0]?.broken.includes(id))),
-  }))
+  ])
+  const ordinary = [...ahead, ...others.slice(0, rollouts - 1)]
+  const edges = others.filter(({ asked }) => asked.at !== undefined)
+  const frozen = others.filter(({ asked }) => asked.blackout !== undefined)
+  const arrivals = ordinary.map((rollout) => rollout.arrivals)
+
+  const losses = yield* lossesAmong(setting, [...ahead, ...edges, ...ordinary.slice(1)])
+  const known = new Set(ordinary.flatMap((rollout) => rollout.broken))
+  const atWindows = edges.flatMap(({ asked: { at = 0 }, broken: all }): AtWindow[] => {
+    const broken = all.filter((id) => !known.has(id))
+    for (const id of broken) known.add(id)
+    return broken.length > 0 ? [{ publishedAt: startingAt(Math.floor((at + startMs) / 1000) * 1000), broken }] : []
+  })
   const reached = new Set(first.flatMap(({ machine, afterMs }) => (afterMs === undefined ? [] : [machine])))
   const freezes = blackouts.map((dates, index): Freeze => {
-    const rollout = others[gone.length + index]
+    const rollout = frozen[index]
     const times = (rollout?.arrivals ?? []).flatMap(({ machine, afterMs = Infinity }) =>
       reached.has(machine) ? [afterMs] : [],
     )
     const allMs = times.length === 0 ? Infinity : inFull(publishedIn(dates, setting), Math.max(...times))
-    return { dates, allMs, ...naming(rollout?.broken) }
+    const { broken, stopped = [] } = rollout ?? {}
+    return { dates, allMs, ...naming(broken), ...(stopped.length > 0 && { stopped }) }
   })
 
-  const withoutLoss = [...ordinary, ...others.slice(gone.length)]
-  const broken = counted([...withoutLoss, ...losses].flatMap((each) => each.broken ?? []))
+  const withoutLoss = [...ordinary, ...frozen]
+  const broken = counted([...withoutLoss, ...atWindows, ...losses].flatMap((each) => each.broken ?? []))
   const stops = ordinary.flatMap((rollout) => rollout.stopped)
   const stopped = stops.length > 0 && { stopped: counted(stops) }
   const spanMs = spanOf(arrivals)
@@ -124,7 +143,19 @@ export function* plan(
   const cut = cuts.length > 0 && { cutMs: Math.min(...cuts) }
   const asked = !hasUpdates(topology) && { withoutUpdates: true as const }
   const groups = figuresOf(arrivals, spanMs)
-  return { max, rollouts, ...asked, spanMs, ...cut, groups, broken, ...stopped, losses, freezes }
+  return {
+    max,
+    rollouts,
+    ...asked,
+    spanMs,
+    ...cut,
+    groups,
+    broken,
+    ...stopped,
+    losses,
+    freezes,
+    ...(atWindows.length > 0 && { atWindows }),
+  }
 }
 
 const naming = (broken: readonly string[] = []): Pick<Loss, 'broken'> => (broken.length > 0 ? { broken } : {})
@@ -132,43 +163,21 @@ const naming = (broken: readonly string[] = []): Pick<Loss, 'broken'> => (broken
 const counted = (names: readonly string[]): Record<string, number> =>
   Object.fromEntries([...Map.groupBy(names, (name) => name)].map(([name, all]) => [name, all.length]))
 
-const firstOf = (group: string, arrivals: readonly Arrival[]): MachineId | undefined =>
-  arrivals
-    .filter((arrival) => arrival.group === group && arrival.rebootsMs !== undefined)
-    .toSorted((one, other) => (one.rebootsMs ?? 0) - (other.rebootsMs ?? 0))[0]?.machine
-
-function lossOf(topology: Topology, rollout: Rollout | undefined, group: string, machine: MachineId, max = 1): Loss {
-  const arrivals = (rollout?.arrivals ?? []).filter((arrival) => arrival.machine !== machine)
-  const others = arrivals.filter((arrival) => arrival.group === group)
-  // where there is a second slot, one that has not come yet may only wait for its window
-  const isStuck = (other: MachineId): boolean => max <= 1 || rollout?.stuck.includes(other) === true
-  const due = new Set(takingPart(topology).map(({ id }) => id))
-  const behind = arrivals.filter((arrival) => arrival.afterMs === undefined && due.has(arrival.machine))
-  const stuck = behind.flatMap((other) => (other.group === group && isStuck(other.machine) ? [other.machine] : []))
-  const later = comingAfter(topology, [machine, ...stuck])
-  const waiting = behind.filter((arrival) => later.has(arrival.machine)).length
-  const remedy = unlockCommand(group, machine)
-  const members = membersOf(topology)
-  const losesStore = members.filter((id) => id !== machine).length < majorityOf(members.length)
-  const stops = rollout?.stopped.find((track) => track === machineOf(topology, machine)?.channel)
-  return {
-    group,
-    machine,
-    others: others.length,
-    stuck: stuck.length,
-    waiting,
-    losesStore,
-    ...(stops && { stops }),
-    remedy,
-  }
-}
-
-/** The other machines that come after one of these, however many lie between. */
-function comingAfter({ machines }: Topology, first: readonly MachineId[]): ReadonlySet<MachineId> {
-  const all = new Set(first)
-  // what is added to a set on the way has its turn too
-  for (const earlier of all)
-    for (const { id, after } of machines) if (!all.has(id) && after?.includes(earlier)) all.add(id)
-  for (const id of first) all.delete(id)
-  return all
+/** For each group the worst of some of these rollouts, each played again with a machine gone. */
+function* lossesAmong({ topology, limits }: Planned, rollouts: readonly Tried[]): Planning<readonly Loss[]> {
+  const all = yield* tried(
+    groupsOf(topology).flatMap((group) =>
+      leadingIn(group, rollouts).map(({ rollout, first }) => ({
+        ...rollout.asked,
+        lost: first,
+        group,
+        anyway: rollout.broken,
+      })),
+    ),
+  )
+  const losses = all.map(({ asked: { group, lost, max, anyway }, ...rollout }): Loss => ({
+    ...lossOf(topology, rollout, group, lost, max ?? limits?.[group]),
+    ...naming(rollout.broken.filter((id) => !anyway.includes(id))),
+  }))
+  return [...Map.groupBy(losses, ({ group }) => group).values()].flatMap((its) => worstOf(its) ?? [])
 }

@@ -4,7 +4,7 @@
 import type { SetPolicy } from '../actions/set-policy.ts'
 import type { Setting } from '../machine/setting.ts'
 import { groupsOf, hasUpdates, type MachineSpec, membersOf, type Topology } from '../machine/topology.ts'
-import { startingAt } from '../machine/window.ts'
+import { startingAt, zoneOf } from '../machine/window.ts'
 import { clockChanges } from '../machine/window-dates.ts'
 import { timesOf } from '../machine/window-times.ts'
 import type { MachineId } from '../history/event.ts'
@@ -44,9 +44,9 @@ function longestMs({ machines }: Topology): number {
  * How much longer it may take by the policies of the update server. Machines have their turns in rounds, each of which ends with its
  * period or when its updates run out of time, and the next begins when somebody asks again.
  */
-function heldBackMs({ machines }: Topology, policies: readonly SetPolicy[]): number {
-  const tracks = [...Map.groupBy(policies, ({ track }) => track)].map(([track, steps]) => {
-    const policy = steps.reduce<Policy>((all, step) => ({ ...all, ...step.policy }), SEEDED_POLICY)
+function heldBackMs(planned: Planned): number {
+  const { machines } = planned.topology
+  const tracks = [...policiesOf(planned)].map(([track, policy]) => {
     const following = machines.filter(({ channel }) => channel === track).length
     const rounds = Math.ceil(following / policy.maxUpdatesPerPeriod) + (policy.safeMode ? 1 : 0)
     const roundMs = Math.max(policy.periodMs, policy.updateTimeoutMs) + HOUR_MS
@@ -61,7 +61,7 @@ const OFFICE_WEEK_MS = 40 * HOUR_MS
 const RECONCILE_MS = 900_000
 
 /** A Monday, as good as any. */
-const SOME_WEEK = Date.UTC(2026, 0, 5)
+export const SOME_WEEK = Date.UTC(2026, 0, 5)
 
 /** A cluster, and its policy. */
 export interface Planned extends Setting {
@@ -70,11 +70,25 @@ export interface Planned extends Setting {
   readonly policies?: readonly SetPolicy[] | undefined
 }
 
-/** Whether the windows of some machines move against those of UTC in the course of a year. */
-export const hasSeasons = ({ machines }: Topology): boolean =>
-  [...new Set(machines.flatMap(({ window, timeZone }) => (window && timeZone) ?? []))].some(
-    (zone) => clockChanges(zone, { from: SOME_WEEK, to: SOME_WEEK + WEEKS * WEEK_MS }).length > 0,
+/** What the steps make of the policy of each track that they name and that somebody follows. */
+export const policiesOf = ({ topology, policies = [] }: Planned): ReadonlyMap<string, Policy> =>
+  new Map(
+    [...Map.groupBy(policies, ({ track }) => track)]
+      .filter(([track]) => topology.machines.some(({ channel }) => channel === track))
+      .map(([track, steps]) => [
+        track,
+        steps.reduce<Policy>((all, step) => ({ ...all, ...step.policy }), SEEDED_POLICY),
+      ]),
   )
+
+/** Whether the windows of some machines, or the office hours of the update server, move against UTC in the course of a year. */
+export function hasSeasons(planned: Planned): boolean {
+  const zones = new Set([
+    ...planned.topology.machines.flatMap((machine) => (machine.window ? [zoneOf(machine)] : [])),
+    ...[...policiesOf(planned).values()].flatMap(({ officeHours, timeZone }) => (officeHours && timeZone) || []),
+  ])
+  return [...zones].some((zone) => clockChanges(zone, { from: SOME_WEEK, to: SOME_WEEK + WEEKS * WEEK_MS }).length > 0)
+}
 
 const WEEKS = 52
 /** So many weeks lie between two rollouts: a few are spread over the year, and as many as it has weeks meet each. */
@@ -87,10 +101,14 @@ export interface RolloutOptions {
   readonly lost?: MachineId | undefined
   /** The release is published as these dates begin, on which machines do not reboot. Absent: in a week without such dates. */
   readonly blackout?: string | undefined
+  /** Or at this Unix time in milliseconds, but for the time that machines take to start. Absent: the rollout's number says when. */
+  readonly at?: number | undefined
+  /** Machines that ask for the release at once, in this order. */
+  readonly asking?: readonly MachineId[] | undefined
 }
 
 /** The longest that a rollout is given where no blackout is in its way. */
-const takesMs = ({ topology, policies = [] }: Planned): number => longestMs(topology) + heldBackMs(topology, policies)
+const takesMs = (planned: Planned): number => longestMs(planned.topology) + heldBackMs(planned)
 
 /** When a release is published to see how it goes with these dates. */
 export const publishedIn = (dates: string, planned: Planned): Shortened =>
@@ -109,25 +127,26 @@ export function takingPart(topology: Topology): readonly MachineSpec[] {
 /** The schedule of one of many: each has a number. */
 export function rolloutOf(planned: Planned, number: number, options: RolloutOptions = {}): Schedule {
   const { limits, policies = [], ...setting } = planned
-  const { max, lost, blackout } = options
+  const { max, lost, blackout, asking = [] } = options
   const { tuning } = setting
   const { at, topology } =
     blackout === undefined
-      ? { at: undefined, topology: { machines: setting.topology.machines.map(withoutBlackouts) } }
+      ? { at: options.at, topology: { machines: setting.topology.machines.map(withoutBlackouts) } }
       : publishedIn(blackout, planned)
-  const week = hasSeasons(topology) ? (number * WEEKS_APART) % WEEKS : 0
+  const week = hasSeasons(planned) ? (number * WEEKS_APART) % WEEKS : 0
   const sinceMs = week * WEEK_MS + new RandomStream(number, 'planning').below(WEEK_MS)
   const usualMs = takesMs(planned)
   const longest = usualMs + (at === undefined ? 0 : Math.min(frozenMs(topology, at, usualMs), mostFrozenMs(planned)))
-  // machines that wait for a window are at rest, so that a storm is over; only what happens in one can lose a machine
-  const [stormMs, settleMs] = lost === undefined ? [DAY_MS, longest] : [longest, DAY_MS]
+  // machines that wait for a window are at rest, so that a storm is over; only what happens in one can lose a machine. The
+  // loss ends it, and the windows of the others may be days away
+  const stormMs = lost === undefined ? DAY_MS : longest
   const groups = membersOf(topology).length === 0 ? [] : groupsOf(topology)
   return {
     ...{ seatrial: 'schedule', version: 1, seed: number },
     ...{ ...setting, topology },
     startsAt:
       at === undefined ? (setting.startsAt ?? startingAt(SOME_WEEK + sinceMs)) : startingAt(at - PUBLISHED_AT_MS),
-    tuning: { ...tuning, reconcileMs: RECONCILE_MS, stormMs: PUBLISHED_AT_MS + stormMs, settleMs },
+    tuning: { ...tuning, reconcileMs: RECONCILE_MS, stormMs: PUBLISHED_AT_MS + stormMs, settleMs: longest },
     inTurn: true,
     steps: [
       ...groups.flatMap((group): Step[] => {
@@ -138,6 +157,7 @@ export function rolloutOf(planned: Planned, number: number, options: RolloutOpti
         ? []
         : [{ when: { on: 'reboot.started', machine: lost, plusMs: 0 }, do: 'power-cut', machine: lost } as const]),
       ...published(topology, policies),
+      ...asking.map((machine): Step => ({ when: { at: PUBLISHED_AT_MS }, do: 'check-for-update', machine })),
     ],
   }
 }

@@ -23,7 +23,7 @@ export class PlanThreads implements AsyncDisposable {
 
   /**
    * @param onRollout told after each rollout how many are done
-   * @throws the signal's reason
+   * @throws the signal's reason, or PolicyRefused
    */
   async planned(rollouts: number, max?: number, onRollout?: (done: number) => void): Promise<Plan> {
     const planning = plan(this.#setting, rollouts, max)

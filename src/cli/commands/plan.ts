@@ -5,12 +5,13 @@ import { type Command, InvalidArgumentError, Option } from 'commander'
 import type { Setting } from '../../machine/setting.ts'
 import { hasFleet, hasUpdates } from '../../machine/topology.ts'
 import { REALISTIC, REALISTIC_UPDATES } from '../../machine/tuning.ts'
-import type { Plan } from '../../planning/plan.ts'
+import { type Plan, PolicyRefused } from '../../planning/plan.ts'
 import type { Planned } from '../../planning/rollout.ts'
 import { parseSchedule, ScheduleInvalid } from '../../schedule/codec.ts'
 import { problemOf } from '../../schedule/cluster-file.ts'
 import { durationIn } from '../../schedule/duration-text.ts'
 import { fleetTimes } from '../../schedule/fleet-arbitrary.ts'
+import { wordsOf } from '../../schedule/kinds.ts'
 import { pacedFor } from '../../schedule/own-times.ts'
 import { channelSlips } from '../../schedule/slips.ts'
 import { CHANNEL_ORDER } from '../../updates/rollout/catalogue.ts'
@@ -89,6 +90,11 @@ export async function planCommand(given: string | undefined, options: PlanOption
     for (const max of options.max) {
       plans.push(await threads.planned(options.rollouts, max, (done) => line.say(`rollout ${done}`)))
     }
+  } catch (cause) {
+    if (!(cause instanceof PolicyRefused)) throw cause
+    throw new UsageError(`${given ?? '--max'}: the step "${wordsOf(cause.step)}" is refused: ${cause.message}`, {
+      cause,
+    })
   } finally {
     line.stop()
   }

@@ -1,0 +1,72 @@
+// What comes of a machine that never comes back.
+
+import type { MachineId } from '../history/event.ts'
+import { machineOf, majorityOf, membersOf, type Topology } from '../machine/topology.ts'
+import { unlockCommand } from '../machine/unlock-command.ts'
+import type { Rollout } from './arrivals.ts'
+import { takingPart } from './rollout.ts'
+
+/** The first machine of a group that reboots never comes back. */
+export interface Loss {
+  readonly group: string
+  readonly machine: MachineId
+  /** Of the others in its group. */
+  readonly others: number
+  readonly stuck: number
+  /** Machines of other groups that come after it, or after others that wait for it. */
+  readonly waiting: number
+  /** The store has no majority without it: no group goes on, and nothing that is typed is heard. */
+  readonly losesStore: boolean
+  /** The track that the update server stops, as the machine's update runs out of time. Absent: none. */
+  readonly stops?: string
+  /** The promises that broke as the others went on, and that the same rollout keeps without the loss. Absent: none. */
+  readonly broken?: readonly string[]
+  /** What to type, so that they go on. */
+  readonly remedy: string
+}
+
+/** Of those of one group: a broken promise is worse than a wait. Of equals the first. */
+export const worstOf = (losses: readonly Loss[]): Loss | undefined =>
+  losses.toSorted(
+    (a, b) =>
+      (b.broken?.length ?? 0) - (a.broken?.length ?? 0) ||
+      Number(b.losesStore) - Number(a.losesStore) ||
+      b.stuck + b.waiting - (a.stuck + a.waiting) ||
+      Number(b.stops !== undefined) - Number(a.stops !== undefined),
+  )[0]
+
+export function lossOf(topology: Topology, rollout: Rollout, group: string, machine: MachineId, max = 1): Loss {
+  const arrivals = rollout.arrivals.filter((arrival) => arrival.machine !== machine)
+  const others = arrivals.filter((arrival) => arrival.group === group)
+  // where there is a second slot, one that has not come yet may only wait for its window
+  const isStuck = (other: MachineId): boolean => max <= 1 || rollout.stuck.includes(other)
+  const due = new Set(takingPart(topology).map(({ id }) => id))
+  const behind = arrivals.filter((arrival) => arrival.afterMs === undefined && due.has(arrival.machine))
+  const stuck = behind.flatMap((other) => (other.group === group && isStuck(other.machine) ? [other.machine] : []))
+  const later = comingAfter(topology, [machine, ...stuck])
+  const waiting = behind.filter((arrival) => later.has(arrival.machine)).length
+  const remedy = unlockCommand(group, machine)
+  const members = membersOf(topology)
+  const losesStore = members.filter((id) => id !== machine).length < majorityOf(members.length)
+  const stops = rollout.stopped.find((track) => track === machineOf(topology, machine)?.channel)
+  return {
+    group,
+    machine,
+    others: others.length,
+    stuck: stuck.length,
+    waiting,
+    losesStore,
+    ...(stops && { stops }),
+    remedy,
+  }
+}
+
+/** The other machines that come after one of these, however many lie between. */
+function comingAfter({ machines }: Topology, first: readonly MachineId[]): ReadonlySet<MachineId> {
+  const all = new Set(first)
+  // what is added to a set on the way has its turn too
+  for (const earlier of all)
+    for (const { id, after } of machines) if (!all.has(id) && after?.includes(earlier)) all.add(id)
+  for (const id of first) all.delete(id)
+  return all
+}
