@@ -3,7 +3,7 @@
 import type { LockFact } from '../history/event.ts'
 import * as plain from '../locksmith/lock.ts'
 import { reboot as plainReboot } from '../machine/reboot.ts'
-import { type Program, record } from '../runtime/operation.ts'
+import { record } from '../runtime/operation.ts'
 import { checked, fields, is, optional, TEXT } from '../runtime/shapes.ts'
 
 const isCount = (value: unknown): boolean => Number.isSafeInteger(value) && Number(value) >= 0
@@ -11,16 +11,12 @@ const isCount = (value: unknown): boolean => Number.isSafeInteger(value) && Numb
 const SLOT = { group: TEXT, machine: TEXT }
 
 /** The reference's daemon says by itself when it goes by an answer. Promises and steps wait for that, so for others it is said here. */
-const granting = {
-  *acquire(group: string, machine: string): Program<plain.Attempt> {
-    const attempt = yield* plain.acquire(group, machine)
-    if (attempt.kind !== 'done' || !attempt.changed) return attempt
-    yield* record<LockFact>({ kind: 'lock.granted', group, holder: machine, revision: attempt.revision })
-    return attempt
-  },
-}
-
-export const acquire: typeof plain.acquire = checked(granting.acquire, SLOT)
+export const acquire: typeof plain.acquire = checked(function* acquire(group: string, machine: string) {
+  const attempt = yield* plain.acquire(group, machine)
+  if (attempt.kind !== 'done' || !attempt.changed) return attempt
+  yield* record<LockFact>({ kind: 'lock.granted', group, holder: machine, revision: attempt.revision })
+  return attempt
+}, SLOT)
 export const release: typeof plain.release = checked(plain.release, SLOT)
 export const unlock: typeof plain.unlock = checked(plain.unlock, SLOT)
 export const setMax: typeof plain.setMax = checked(plain.setMax, { group: TEXT, max: is('a count', isCount) })
