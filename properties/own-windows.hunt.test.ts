@@ -108,6 +108,12 @@ describe('no drawn step takes away what a policy rests on', () => {
     expect(configured({ etcd: { machines: 3, window: 'Sun 02:00 2h' } }).some(({ window }) => window)).toBe(true)
   })
 
+  test('its limits, where the slots of several groups of members add up', () => {
+    const cluster = clusterOf({ east: { machines: 3, etcd: true }, west: { machines: 2, etcd: true } })
+    const set = firstDrawn(cluster).flatMap(({ steps }) => steps.filter((step) => step.do === 'set-max'))
+    expect(Math.max(...set.map(({ max }) => max))).toBe(1)
+  })
+
   test('nor does one of every short schedule', () => {
     const cluster = clusterOf(APART)
     const changes = operationsOn(cluster, SAMPLE_UNITS.in(cluster.topology)).filter((step) => step.do === 'configure')

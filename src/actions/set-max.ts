@@ -57,7 +57,9 @@ export function spare(topology: Topology, group: string): number {
   const { machines } = topology
   const size = machines.filter((machine) => machine.group === group).length
   const members = membersOf(topology).length
-  const areMembers = machines.some((machine) => machine.group === group && machine.roles.includes('etcd'))
-  const most = areMembers ? Math.min(size - 1, members - majorityOf(members)) : size - 1
+  const ofMembers = new Set(machines.flatMap((machine) => (machine.roles.includes('etcd') ? [machine.group] : [])))
+  // the slots of several groups add up, and how many the others have is not known here
+  if (ofMembers.has(group) && ofMembers.size > 1) return 1
+  const most = ofMembers.has(group) ? Math.min(size - 1, members - majorityOf(members)) : size - 1
   return Math.max(1, most)
 }
