@@ -69,27 +69,46 @@ test('a daemon that writes without comparing is found, though it says nothing', 
 })
 
 describe("a daemon that takes the lock with the package's acquire", () => {
-  const { acquire, bootGood, locksmithConfig, reboot, receive, record, releaseUntilSure, sleep, untilOpen } = seatrial
+  const {
+    acquire,
+    acquired,
+    attempt,
+    bootGood,
+    locksmithConfig,
+    reboot,
+    receive,
+    record,
+    releaseUntilSure,
+    sleep,
+    untilOpen,
+  } = seatrial
 
   /** It waits for its window with the lock in its hands. */
-  const early = (saysItToo = false): Platform => ({
+  const early = (take = acquire, saysItToo = false): Platform => ({
     ...reference,
     *lockDaemon(context, notices) {
       const lock = locksmithConfig(context)
+      const { group, machine } = lock
       const isWanted = yield* bootGood(notices)
       yield* releaseUntilSure(lock)
       if (!isWanted) yield* receive(notices)
-      let taken = yield* acquire(lock.group, lock.machine)
-      for (; taken.kind !== 'done'; taken = yield* acquire(lock.group, lock.machine)) yield* sleep(lock.backoffMs)
+      let taken = yield* take(group, machine)
+      for (; taken.kind !== 'done'; taken = yield* take(group, machine)) {
+        if (saysItToo && taken.kind === 'full')
+          yield* record({ kind: 'lock.busy', group, by: machine, holders: taken.holders })
+        yield* sleep(lock.backoffMaxMs)
+      }
       const { revision } = taken
-      if (saysItToo) yield* record({ kind: 'lock.granted', group: lock.group, holder: lock.machine, revision })
+      if (saysItToo) yield* record({ kind: 'lock.granted', group, holder: machine, revision })
       yield* untilOpen(lock)
       yield* reboot(context, revision)
     },
   })
+  const byAttempt: typeof acquire = (group, holder) =>
+    attempt(group, holder, { operation: 'acquire', holder }, (semaphore) => acquired(semaphore, holder))
 
   const run = (platform: Platform, m1: object, ...more: Schedule['steps']) => {
-    const machines = cluster({ members: 1, workers: 1 }).machines.map((spec) =>
+    const machines = cluster({ members: 1, workers: 2 }).machines.map((spec) =>
       spec.id === 'm1' ? { ...spec, ...m1 } : spec,
     )
     const steps = [{ when: { at: 0 }, do: 'ask-reboot', machine: 'm1' } as const, ...more]
@@ -106,8 +125,8 @@ describe("a daemon that takes the lock with the package's acquire", () => {
   const grantsIn = ({ recording }: ReturnType<typeof run>) =>
     recording.events.filter(({ kind }) => kind === 'lock.granted')
 
-  test('is seen to take it outside of its window', () => {
-    const { judgement } = run(early(), { window: { start: '00:01', length: '10m' } })
+  test.each([acquire, byAttempt])('is seen to take it outside of its window (%#)', (take) => {
+    const { judgement } = run(early(take), { window: { start: '00:01', length: '10m' } })
     expect(violatedBy(judgement)).toEqual(['taken-in-window'])
   })
 
@@ -116,8 +135,19 @@ describe("a daemon that takes the lock with the package's acquire", () => {
     expect(recording.events.filter(({ kind }) => kind === 'reboot.started')).toHaveLength(2)
   })
 
-  test('has one grant in the history, also where it says so itself', () =>
-    expect(grantsIn(run(early(true), {}))).toHaveLength(1))
+  test('is granted a slot that it took by a write whose answer was lost', () => {
+    const lost = { do: 'lose-answer', machine: 'm2', calls: 'writes', applied: true, count: 1, forMs: 500 } as const
+    const later = { when: { at: 4_100 }, do: 'ask-reboot', machine: 'm2' } as const
+    const tried = run(early(), {}, { when: { at: 4_000 }, ...lost }, later)
+    expect(tried.recording.events).toContainEqual(expect.objectContaining({ kind: 'answer.lost', machine: 'm2' }))
+    expect(grantsIn(tried)).toMatchObject([{ holder: 'm1' }, { holder: 'm2' }])
+  })
+
+  test.each([false, true])('has each grant and refusal in the history once (it says so too: %s)', (saysItToo) => {
+    const { recording } = run(early(acquire, saysItToo), {}, { when: { at: 300 }, do: 'ask-reboot', machine: 'm2' })
+    const told = recording.events.flatMap(({ kind }) => (kind === 'lock.granted' || kind === 'lock.busy' ? kind : []))
+    expect(told).toEqual(['lock.granted', 'lock.busy', 'lock.granted'])
+  })
 
   test("a server's grant stays out of it: its machine has yet to hear of it", () => {
     const served: Platform = {

@@ -73,7 +73,14 @@ export class OwnLockWrites {
    */
   *in<T>(program: Program<T>, asker = this.#machine): Program<T> {
     let step = program.next()
+    let last: Operation<unknown> | undefined
     while (step.done !== true) {
+      // the package's `acquire` tells of a refusal, and its caller may do so again
+      if (isRefusal(step.value) && isRefusal(last)) {
+        step = program.next()
+        continue
+      }
+      last = step.value
       let answer: unknown
       try {
         answer = isOfLocks(step.value) ? yield* this.#perform(step.value, asker) : yield step.value
@@ -183,6 +190,9 @@ export class OwnLockWrites {
 }
 
 const putsSemaphore = ({ kind, key }: Txn['then'][number]): boolean => kind === 'put' && groupOfKey(key) !== undefined
+
+const isRefusal = (operation: Operation<unknown> | undefined): boolean =>
+  operation instanceof Record && operation.event.kind === 'lock.busy'
 
 /** Whether it may write a semaphore, or start what may, or say that one is written. */
 const isOfLocks = (operation: Operation<unknown>): boolean =>

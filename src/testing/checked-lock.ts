@@ -1,21 +1,31 @@
 // The lock and the reboot as the package hands them out. They record their arguments: with a wrong one the history would not open again.
 
-import type { LockFact } from '../history/event.ts'
+import type { LockFact, MachineId } from '../history/event.ts'
 import * as plain from '../locksmith/lock.ts'
 import { reboot as plainReboot } from '../machine/reboot.ts'
-import { record } from '../runtime/operation.ts'
+import { type Program, record } from '../runtime/operation.ts'
 import { checked, fields, is, optional, TEXT } from '../runtime/shapes.ts'
 
 const isCount = (value: unknown): boolean => Number.isSafeInteger(value) && Number(value) >= 0
 
 const SLOT = { group: TEXT, machine: TEXT }
 
-/** The reference's daemon says by itself when it goes by an answer. Promises and steps wait for that, so for others it is said here. */
-export const acquire: typeof plain.acquire = checked(function* acquire(group: string, machine: string) {
-  const attempt = yield* plain.acquire(group, machine)
-  if (attempt.kind !== 'done' || !attempt.changed) return attempt
-  yield* record<LockFact>({ kind: 'lock.granted', group, holder: machine, revision: attempt.revision })
-  return attempt
+/** The reference's loops say by themselves how they fared at the lock. Promises, goals and steps go by that, so for others it is said here. */
+function* told(group: string, machine: MachineId, taking: Program<plain.Attempt>): Program<plain.Attempt> {
+  const taken = yield* taking
+  if (taken.kind === 'done')
+    yield* record<LockFact>({ kind: 'lock.granted', group, holder: machine, revision: taken.revision })
+  if (taken.kind === 'full') yield* record<LockFact>({ kind: 'lock.busy', group, by: machine, holders: taken.holders })
+  return taken
+}
+
+export const attempt: typeof plain.attempt = (group, by, asked, ...how) => {
+  const made = plain.attempt(group, by, asked, ...how)
+  return asked.operation === 'acquire' && asked.holder === by ? told(group, by, made) : made
+}
+
+export const acquire: typeof plain.acquire = checked(function acquire(group: string, machine: MachineId) {
+  return told(group, machine, plain.acquire(group, machine))
 }, SLOT)
 export const release: typeof plain.release = checked(plain.release, SLOT)
 export const unlock: typeof plain.unlock = checked(plain.unlock, SLOT)
