@@ -3,6 +3,7 @@ import type { SetPolicy } from '../actions/set-policy.ts'
 import type { Topology } from '../machine/topology.ts'
 import { QUICK } from '../machine/tuning.ts'
 import type { GroupFigures } from '../planning/figures.ts'
+import { machinesOf } from '../planning/plan-fixture.ts'
 import type { Plan } from '../planning/plan.ts'
 import { cluster } from '../schedule/arbitrary.ts'
 import { printPlan } from './plan-words.ts'
@@ -129,4 +130,41 @@ test('a promise that broke only with a release at a window’s edge is said with
   expect(printed({}, { broken: { 'etcd-quorum': 1 }, atWindows })).toContain(
     'etcd-quorum broke with the publication at 15:00 UTC on Tue 6 Jan\n',
   )
+})
+
+test('a promise that a loss breaks only with the next release is said so', () => {
+  const losses = [{ ...LOSS, broken: ['etcd-quorum'], withNextRelease: true as const }]
+  expect(printed({}, { broken: { 'etcd-quorum': 1 }, losses })).toContain(
+    'etcd: m0 is gone, and with the next release others reboot all the same, which breaks etcd-quorum\n',
+  )
+})
+
+const NOBODY = { half: spread(Infinity), all: spread(Infinity) }
+
+test.each([
+  ['its strategy is off', { strategy: 'off' }],
+  ['its window has no length', { window: '04:00 0h' }],
+])('those that come after a group that never has the release are named, and never have it: %s', (_, canary) => {
+  const [prod, edge] = ['canary', 'prod'].map((after) => ({ machines: 2, after }))
+  const topology = machinesOf({ etcd: 3, canary: { machines: 1, ...canary }, prod, edge })
+  const plan = { cutMs: 24 * HOUR, freezes: [{ dates: '2026-12-24', allMs: HOUR }] }
+  const text = printed({ group: 'prod', machines: 2, ...NOBODY }, plan, topology)
+  expect(text).toContain('A release reaches 3 of 8 machines, in')
+  expect(text).toMatch(/^prod \(2\) +1 +never, never +never, never$/m)
+  expect(text).toContain('prod comes after canary, and waits as long as that does not have the release\n')
+  expect(text).toContain('edge comes after prod, and waits')
+  expect(text).toContain('begins: all have it 1 h later, but for 5 machines that never do: canary, prod, edge\n')
+})
+
+test('a group with a max of 0 is not reached', () => {
+  const topology = machinesOf({ etcd: 3, app: { machines: 1, strategy: 'reboot' } })
+  const text = printed({ group: 'etcd', ...NOBODY }, { max: 0, cutMs: HOUR }, topology)
+  expect(text).toContain('A release reaches 1 of 4 machines, in')
+  expect(text).toContain('With a max of 0 no machine gets the lock: etcd\n')
+})
+
+test('where one machine of a group is left out, half of it may yet have the release', () => {
+  const [first, ...others] = following.machines
+  const text = printed(NOBODY, { cutMs: HOUR }, { machines: [{ ...first!, strategy: 'off' }, ...others] })
+  expect(text).toMatch(/^default \(3\) +1 +over 1 h, over 1 h +never, never$/m)
 })

@@ -3,13 +3,26 @@
 import { type MachineSpec, strategyOf, type Topology } from '../machine/topology.ts'
 import { localTime, startOf } from '../machine/window.ts'
 import type { GroupFigures, Spread } from '../planning/figures.ts'
+import { type LeftOut, leftOutOf, type Reason } from '../planning/left-out.ts'
 import type { Plan } from '../planning/plan.ts'
-import { hasSeasons, type Planned, policiesOf, takingPart } from '../planning/rollout.ts'
+import { hasSeasons, type Planned, takingPart } from '../planning/rollout.ts'
 import { count, spell } from '../reporting/time-words.ts'
 import { paint, print } from './terminal.ts'
 
-const OF_A_RELEASE = { done: 'have it', start: 'publication', started: 'Published', stays: 'on the old release' }
-const OF_REBOOTS = { done: 'have rebooted', start: 'request', started: 'Asked', stays: 'without a reboot' }
+const OF_A_RELEASE = {
+  done: 'have it',
+  start: 'publication',
+  started: 'Published',
+  stays: 'on the old release',
+  cause: 'release',
+}
+const OF_REBOOTS = {
+  done: 'have rebooted',
+  start: 'request',
+  started: 'Asked',
+  stays: 'without a reboot',
+  cause: 'request',
+}
 
 const wordsOf = ({ withoutUpdates }: Plan): typeof OF_A_RELEASE => (withoutUpdates ? OF_REBOOTS : OF_A_RELEASE)
 
@@ -17,8 +30,10 @@ export function printPlan(setting: Planned, plans: readonly Plan[]): void {
   const { topology } = setting
   const [first] = plans
   if (!first) return
+  // of several limits the widest: what a narrower one does is in its rows
+  const leftOut = leftOutOf(setting, plans.find(({ max }) => max !== 0)?.max ?? first.max)
   print(
-    `${whatHappens(first, topology)}, in ${count(first.rollouts, 'simulated rollout')} from any time of the ${hasSeasons(setting) ? 'year' : 'week'}.`,
+    `${whatHappens(first, topology, leftOut)}, in ${count(first.rollouts, 'simulated rollout')} from any time of the ${hasSeasons(setting) ? 'year' : 'week'}.`,
   )
   print()
   const rows = plans.flatMap((plan) => plan.groups.map((group) => rowOf(plan, group, setting)))
@@ -27,11 +42,11 @@ export function printPlan(setting: Planned, plans: readonly Plan[]): void {
     ['group', 'at once', `half ${done}`, `all ${done}`, 'longest wait for others', 'left when the window closed'],
     ...rows,
   ])
-  printIdle(first, setting)
+  printLeftOut(setting, leftOut)
   printPictures(first, plans)
   for (const plan of plans) printStopped(plan, plans)
   for (const plan of plans) printLosses(plan, plans)
-  for (const plan of plans) printFreezes(plan, plans)
+  for (const plan of plans) printFreezes(plan, plans, setting)
   for (const plan of plans) printBroken(plan)
   print()
   print(
@@ -41,8 +56,9 @@ export function printPlan(setting: Planned, plans: readonly Plan[]): void {
   )
 }
 
-function whatHappens({ withoutUpdates }: Plan, topology: Topology): string {
-  const [some, all] = [takingPart(topology).length, topology.machines.length]
+function whatHappens({ withoutUpdates }: Plan, topology: Topology, leftOut: LeftOut): string {
+  const all = topology.machines.length
+  const some = withoutUpdates ? takingPart(topology).length : all - leftOut.size
   const machines = `${some < all ? `${some} of ` : ''}${count(all, 'machine')}`
   return withoutUpdates
     ? `No machine takes updates. Instead of a release, ${machines} ${some === 1 ? 'is' : 'are'} asked to reboot`
@@ -67,24 +83,31 @@ function printBroken(plan: Plan): void {
 }
 
 /** Why no time would do for some groups. */
-function printIdle({ withoutUpdates }: Plan, setting: Planned): void {
+function printLeftOut(setting: Planned, leftOut: LeftOut): void {
   const { machines } = setting.topology
-  const say = (why: string, isIdle: (machine: MachineSpec) => boolean): void => {
-    const groups = new Set(machines.filter(isIdle).map(({ group }) => nameOf(group)))
-    if (groups.size === 0) return
+  const forThe = (reason: Reason): readonly MachineSpec[] =>
+    machines.filter(({ id }) => leftOut.get(id)?.includes(reason))
+  const say = (why: string, some: readonly MachineSpec[]): void => {
+    if (some.length === 0) return
     print()
-    print(`${why}: ${[...groups].join(', ')}`)
+    print(`${why}: ${namesOf(some)}`)
   }
-  say(
-    'With the strategy off a machine reboots only when somebody types locksmithctl reboot',
-    ({ strategy }) => strategy === 'off',
-  )
-  if (!withoutUpdates) say('Without a channel a machine takes no updates', ({ channel }) => channel === undefined)
-  for (const [track, { updatesEnabled }] of policiesOf(setting)) {
-    if (updatesEnabled) continue
-    say(`With updatesEnabled false the update server grants no update on ${track}`, ({ channel }) => channel === track)
+  say('With the strategy off a machine reboots only when somebody types locksmithctl reboot', forThe('strategy off'))
+  say('Without a channel a machine takes no updates', forThe('no channel'))
+  for (const [track, its] of Map.groupBy(forThe('updates disabled'), ({ channel }) => channel))
+    say(`With updatesEnabled false the update server grants no update on ${track}`, its)
+  say('With a max of 0 no machine gets the lock', forThe('max 0'))
+  say('In a window of no length no machine gets the lock', forThe('no length'))
+  for (const its of Map.groupBy(forThe('after'), ({ group }) => group).values()) {
+    const awaited = new Set(its.flatMap(({ after = [] }) => after))
+    const first = machines.filter(({ id }) => awaited.has(id) && leftOut.has(id))
+    print(`${namesOf(its)} comes after ${namesOf(first)}, and waits as long as that does not have the release`)
   }
 }
+
+/** Those of their groups. */
+const namesOf = (machines: readonly MachineSpec[]): string =>
+  [...new Set(machines.map(({ group }) => nameOf(group)))].join(', ')
 
 function printPictures(first: Plan, plans: readonly Plan[]): void {
   const { done, start } = wordsOf(first)
@@ -101,29 +124,27 @@ const atOnce = ({ max = 1 }: Plan): string => String(max)
 
 const nameOf = (group: string): string => (group === '' ? 'default' : group)
 
-const rowOf = (
-  plan: Plan,
-  { group, machines, half, all, wait, left, hasWindows }: GroupFigures,
-  { topology, limits }: Planned,
-): readonly string[] => [
-  `${nameOf(group)} (${machines})`,
-  topology.machines.some((spec) => spec.group === group && strategyOf(spec) === 'reboot')
-    ? 'no limit'
-    : String(plan.max ?? limits?.[group] ?? 1),
-  times(half, plan),
-  times(all, plan),
-  wait.most > 0 ? [wait.median, wait.most].map(waited).join(', ') : half.median === Infinity ? '' : 'none',
-  hasWindows ? `${left.median}, ${left.most}` : '',
-]
+function rowOf(plan: Plan, figures: GroupFigures, setting: Planned): readonly string[] {
+  const { group, machines, half, all, wait, left, hasWindows } = figures
+  const its = setting.topology.machines.filter((spec) => spec.group === group)
+  const leftOut = leftOutOf(setting, plan.max)
+  const reached = its.filter(({ id }) => !leftOut.has(id)).length
+  return [
+    `${nameOf(group)} (${machines})`,
+    its.some((spec) => strategyOf(spec) === 'reboot') ? 'no limit' : String(plan.max ?? setting.limits?.[group] ?? 1),
+    times(half, reached >= machines / 2 ? plan.cutMs : undefined),
+    times(all, reached >= machines ? plan.cutMs : undefined),
+    wait.most > 0 ? [wait.median, wait.most].map(waited).join(', ') : half.median === Infinity ? '' : 'none',
+    hasWindows ? `${left.median}, ${left.most}` : '',
+  ]
+}
 
 /** One that the rollout has not seen the end of began at any time. */
 const waited = (ms: number): string => (ms === Infinity ? 'not over' : after(ms))
 
-const times = ({ median, most }: Spread, plan: Plan): string => `${afterIn(plan, median)}, ${afterIn(plan, most)}`
-
-/** What did not happen in a rollout that was given up may yet. */
-const afterIn = ({ cutMs }: Plan, ms: number): string =>
-  ms === Infinity && cutMs !== undefined ? `over ${after(cutMs)}` : after(ms)
+/** @param cutMs a rollout was given up then, and what did not happen in it may yet; undefined: no time would do */
+const times = ({ median, most }: Spread, cutMs: number | undefined): string =>
+  [median, most].map((ms) => (ms === Infinity && cutMs !== undefined ? `over ${after(cutMs)}` : after(ms))).join(', ')
 
 const DAY_MS = 24 * 3_600_000
 
@@ -173,15 +194,21 @@ function printStopped(plan: Plan, plans: readonly Plan[]): void {
 const TIMED_OUT = '  in safeMode, updates took longer than updateTimeoutMs, which counts the wait for'
 const UNTIL_ENABLED = 'until somebody sets updatesEnabled again'
 
-function printFreezes(plan: Plan, plans: readonly Plan[]): void {
+function printFreezes(plan: Plan, plans: readonly Plan[], setting: Planned): void {
   if (plan.freezes.length > 0) print()
   const { done, started } = wordsOf(plan)
   const when = plans.length > 1 ? `With ${atOnce(plan)} at once, ${started.toLowerCase()}` : started
+  const leftOut = leftOutOf(setting, plan.max)
+  const machines = setting.topology.machines.filter(({ spare }) => !spare)
+  const without = machines.filter(({ id }) => leftOut.has(id))
+  const isForSome = without.length < machines.length
+  const never = isForSome && plan.cutMs !== undefined ? 'later than was simulated' : 'never'
+  const but = `, but for ${count(without.length, 'machine')} that never ${without.length === 1 ? 'does' : 'do'}: ${namesOf(without)}`
   for (const { dates, allMs, stopped } of plan.freezes) {
     const begins = `${when} as the blackout of ${dates} begins`
-    const never = plan.cutMs === undefined ? 'never' : 'later than was simulated'
+    const time = allMs === Infinity ? never : `${after(allMs)} later`
     if (stopped === undefined || allMs < Infinity)
-      print(`${begins}: all ${done} ${allMs === Infinity ? never : `${after(allMs)} later`}`)
+      print(`${begins}: all ${done} ${time}${without.length > 0 && time !== 'never' ? but : ''}`)
     if (stopped === undefined) continue
     print(`${begins}: the update server stops ${stopped.join(', ')}, ${UNTIL_ENABLED}:`)
     print(`${TIMED_OUT} the end of the blackout`)
@@ -197,7 +224,18 @@ function printLosses(plan: Plan, plans: readonly Plan[]): void {
   print()
   const when = plans.length > 1 ? `With ${atOnce(plan)} at once, if` : 'If'
   print(`${when} the first machine that reboots never comes back:`)
-  for (const { group, machine, others, stuck, waiting, losesStore, stops, broken, remedy } of harmful) {
+  for (const {
+    group,
+    machine,
+    others,
+    stuck,
+    waiting,
+    losesStore,
+    stops,
+    broken,
+    withNextRelease,
+    remedy,
+  } of harmful) {
     if (losesStore) {
       print(
         `  ${nameOf(group)}: ${machine} is gone, and the store's majority with it: in no group can a lock be taken or freed, until it is back or the store is restored`,
@@ -208,7 +246,10 @@ function printLosses(plan: Plan, plans: readonly Plan[]): void {
       )
     }
     if (broken !== undefined) {
-      print(`  ${nameOf(group)}: ${machine} is gone, and others reboot all the same, which breaks ${broken.join(', ')}`)
+      const next = withNextRelease ? `with the next ${wordsOf(plan).cause} ` : ''
+      print(
+        `  ${nameOf(group)}: ${machine} is gone, and ${next}others reboot all the same, which breaks ${broken.join(', ')}`,
+      )
     }
     if (stops !== undefined) {
       print(

@@ -1,6 +1,7 @@
 // A release that is published as a blackout begins: which days are simulated, and which need not be.
 
-import type { MachineSpec, Topology } from '../machine/topology.ts'
+import type { MachineId } from '../history/event.ts'
+import { machineOf, type MachineSpec, type Topology } from '../machine/topology.ts'
 import type { Span } from '../machine/window.ts'
 import { spanOfDates } from '../machine/window-dates.ts'
 
@@ -36,9 +37,13 @@ export function shortened(dates: string, { machines: all }: Topology, takesMs: n
 
 export const withoutBlackouts = ({ blackout: _, ...machine }: MachineSpec): MachineSpec => machine
 
-/** From the blackout's beginning until what the simulation saw `afterMs` after the publication. */
-export const inFull = ({ skippedMs, steadyMs }: Shortened, afterMs: number): number =>
-  afterMs < steadyMs ? afterMs : skippedMs + afterMs
+/** From the blackout's beginning until what the simulation saw of a machine `afterMs` after the publication. */
+export function inFull({ skippedMs, steadyMs, topology }: Shortened, machine: MachineId, afterMs: number): number {
+  const { blackout, after } = machineOf(topology, machine) ?? {}
+  // one that is only slow would have gone on in the weeks that were skipped
+  const mayHaveWaited = blackout !== undefined || after !== undefined
+  return mayHaveWaited && afterMs >= steadyMs ? skippedMs + afterMs : afterMs
+}
 
 /** How much longer than `takesMs` a rollout may take from `at` on: after each blackout that it meets, it has its time again. */
 export function frozenMs({ machines }: Topology, at: number, takesMs: number): number {

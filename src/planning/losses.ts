@@ -4,7 +4,8 @@ import type { MachineId } from '../history/event.ts'
 import { machineOf, majorityOf, membersOf, type Topology } from '../machine/topology.ts'
 import { unlockCommand } from '../machine/unlock-command.ts'
 import type { Rollout } from './arrivals.ts'
-import { takingPart } from './rollout.ts'
+import { leftOutOf } from './left-out.ts'
+import type { Planned } from './rollout.ts'
 
 /** The first machine of a group that reboots never comes back. */
 export interface Loss {
@@ -21,6 +22,8 @@ export interface Loss {
   readonly stops?: string
   /** The promises that broke as the others went on, and that the same rollout keeps without the loss. Absent: none. */
   readonly broken?: readonly string[]
+  /** They broke only as the others went on to the release after. All figures are those of the first. */
+  readonly withNextRelease?: true
   /** What to type, so that they go on. */
   readonly remedy: string
 }
@@ -35,13 +38,16 @@ export const worstOf = (losses: readonly Loss[]): Loss | undefined =>
       Number(b.stops !== undefined) - Number(a.stops !== undefined),
   )[0]
 
-export function lossOf(topology: Topology, rollout: Rollout, group: string, machine: MachineId, max = 1): Loss {
+/** @param max how many of each group may reboot at once; absent: as the cluster's limits say */
+export function lossOf(planned: Planned, rollout: Rollout, group: string, machine: MachineId, max?: number): Loss {
+  const { topology, limits } = planned
+  const slots = max ?? limits?.[group] ?? 1
   const arrivals = rollout.arrivals.filter((arrival) => arrival.machine !== machine)
   const others = arrivals.filter((arrival) => arrival.group === group)
   // where there is a second slot, one that has not come yet may only wait for its window
-  const isStuck = (other: MachineId): boolean => max <= 1 || rollout.stuck.includes(other)
-  const due = new Set(takingPart(topology).map(({ id }) => id))
-  const behind = arrivals.filter((arrival) => arrival.afterMs === undefined && due.has(arrival.machine))
+  const isStuck = (other: MachineId): boolean => slots <= 1 || rollout.stuck.includes(other)
+  const leftOut = leftOutOf(planned, max)
+  const behind = arrivals.filter((arrival) => arrival.afterMs === undefined && !leftOut.has(arrival.machine))
   const stuck = behind.flatMap((other) => (other.group === group && isStuck(other.machine) ? [other.machine] : []))
   const later = comingAfter(topology, [machine, ...stuck])
   const waiting = behind.filter((arrival) => later.has(arrival.machine)).length

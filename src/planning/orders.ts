@@ -1,5 +1,5 @@
 // In which order groups have their turns depends on when a release is published, and the loss of a machine harms only those that come
-// later. So each window is made the first, and a loss is tried where its group leads.
+// later. So each window is made the first, and a loss is tried where its group leads, and with the next release where it cannot.
 
 import type { MachineId } from '../history/event.ts'
 import { openAround } from '../locksmith/window.ts'
@@ -76,20 +76,11 @@ export function leadingIn<R extends { readonly arrivals: readonly Arrival[] }>(
   rollouts: readonly R[],
 ): readonly { readonly rollout: R; readonly first: MachineId }[] {
   const all = rollouts.flatMap((rollout) => {
-    const rebooted = rollout.arrivals
-      .flatMap(({ machine, group, rebootsMs: from, afterMs: to = Infinity }) =>
-        from === undefined ? [] : [{ machine, name: group, from, to }],
-      )
-      .toSorted((a, b) => a.from - b.from)
+    const rebooted = rebootsIn(rollout.arrivals)
     const own = rebooted.find(({ name }) => name === group)
     if (own === undefined) return []
     const later = rebooted.filter(({ name, to }) => name !== group && to > own.from)
-    const turns = [...Map.groupBy(later, ({ name }) => name)].map(([name, its]) => ({
-      name,
-      from: Math.min(...its.map(({ from }) => from)),
-      to: Math.max(...its.map(({ to }) => to)),
-    }))
-    const { key, meetings } = orderOf(turns)
+    const { key, meetings } = orderOf(turnsOf(later))
     return [{ rollout, machine: own.machine, later: later.length, meetings, key: `${later.length} ${key}` }]
   })
   const most = Math.max(...all.map(({ later }) => later))
@@ -98,6 +89,51 @@ export function leadingIn<R extends { readonly arrivals: readonly Arrival[] }>(
     .slice(0, MOST_ORDERS)
     .map(({ rollout, machine }) => ({ rollout, first: machine }))
 }
+
+/**
+ * The rollouts that are to have a next release, after a machine of this group was lost: those in which the other groups meet most.
+ * None where the group leads them all in such a one, since then they follow the loss with the first release already.
+ */
+export function trailingIn<R extends { readonly arrivals: readonly Arrival[] }>(
+  group: string,
+  lost: MachineId,
+  rollouts: readonly R[],
+): readonly R[] {
+  const all = rollouts.flatMap((rollout) => {
+    const rebooted = rebootsIn(rollout.arrivals)
+    const own = rebooted.find(({ name }) => name === group)
+    if (own === undefined) return []
+    const others = rebooted.filter(({ name }) => name !== group)
+    const [leads, loses] = [others.every(({ to }) => to > own.from), rebooted.some(({ machine }) => machine === lost)]
+    return [{ rollout, leads, loses, others: others.length, ...orderOf(turnsOf(others)) }]
+  })
+  const leading = all.filter(({ leads }) => leads)
+  const untried = all.filter(
+    ({ loses, others, meetings }) =>
+      loses && !leading.some((tried) => tried.others >= others && tried.meetings >= meetings),
+  )
+  return distinct(untried.toSorted((a, b) => b.meetings - a.meetings || b.others - a.others))
+    .slice(0, MOST_ORDERS)
+    .map(({ rollout }) => rollout)
+}
+
+/** When a group is at its reboots, from the publication on. */
+type Turn = Span & { readonly name: string }
+
+/** Earliest first. */
+const rebootsIn = (arrivals: readonly Arrival[]): readonly (Turn & { readonly machine: MachineId })[] =>
+  arrivals
+    .flatMap(({ machine, group, rebootsMs: from, afterMs: to = Infinity }) =>
+      from === undefined ? [] : [{ machine, name: group, from, to }],
+    )
+    .toSorted((a, b) => a.from - b.from)
+
+const turnsOf = (reboots: readonly Turn[]): readonly Turn[] =>
+  [...Map.groupBy(reboots, ({ name }) => name)].map(([name, its]) => ({
+    name,
+    from: Math.min(...its.map(({ from }) => from)),
+    to: Math.max(...its.map(({ to }) => to)),
+  }))
 
 interface Order {
   /** The same where the same ones follow and meet each other. */

@@ -10,8 +10,9 @@ import type { InstantWorld } from '../worlds/world.ts'
 import { arrivalsIn, publishedAt, type Refusal, refusalIn, type Rollout, stoppedIn } from './arrivals.ts'
 import { inFull } from './blackouts.ts'
 import { type GroupFigures, figuresOf, spanOf } from './figures.ts'
+import { leftOutOf } from './left-out.ts'
 import { type Loss, lossOf, worstOf } from './losses.ts'
-import { edgesOf, leadingIn } from './orders.ts'
+import { edgesOf, leadingIn, trailingIn } from './orders.ts'
 import { type Planned, PUBLISHED_AT_MS, publishedIn, rolloutOf, type RolloutOptions } from './rollout.ts'
 
 export interface Plan {
@@ -46,7 +47,7 @@ interface AtWindow {
 export interface Freeze {
   /** `2026-12-20..2027-01-03` */
   readonly dates: string
-  /** From the publication until all have it that otherwise would; Infinity: never. */
+  /** From the publication until all have it that the settings do not leave out; Infinity: not in the time that was simulated. */
   readonly allMs: number
   /** The promises that broke. Absent: none. */
   readonly broken?: readonly string[]
@@ -103,7 +104,7 @@ export function* plan(setting: Planned, rollouts: number, max?: number): Plannin
   const { topology } = setting
   // one ahead of the others, so that nobody waits for a hundred to hear of a refusal
   const ahead = yield* tried([{ number: 0, max }])
-  const { refusal, startMs = 0, arrivals: first = [] } = ahead[0] ?? {}
+  const { refusal, startMs = 0 } = ahead[0] ?? {}
   if (refusal) throw new PolicyRefused(refusal)
   const blackouts = [...new Set(topology.machines.flatMap(({ blackout = [] }) => blackout))]
   const others = yield* tried<Asked>([
@@ -116,20 +117,21 @@ export function* plan(setting: Planned, rollouts: number, max?: number): Plannin
   const frozen = others.filter(({ asked }) => asked.blackout !== undefined)
   const arrivals = ordinary.map((rollout) => rollout.arrivals)
 
-  const losses = yield* lossesAmong(setting, [...ahead, ...edges, ...ordinary.slice(1)])
+  const whole = [...ahead, ...edges, ...ordinary.slice(1)]
+  const losses = yield* withNextRelease(yield* lossesAmong(setting, whole), whole)
   const known = new Set(ordinary.flatMap((rollout) => rollout.broken))
   const atWindows = edges.flatMap(({ asked: { at = 0 }, broken: all }): AtWindow[] => {
     const broken = all.filter((id) => !known.has(id))
     for (const id of broken) known.add(id)
     return broken.length > 0 ? [{ publishedAt: startingAt(Math.floor((at + startMs) / 1000) * 1000), broken }] : []
   })
-  const reached = new Set(first.flatMap(({ machine, afterMs }) => (afterMs === undefined ? [] : [machine])))
+  const leftOut = leftOutOf(setting, max)
   const freezes = blackouts.map((dates, index): Freeze => {
-    const rollout = frozen[index]
+    const [rollout, shortened] = [frozen[index], publishedIn(dates, setting)]
     const times = (rollout?.arrivals ?? []).flatMap(({ machine, afterMs = Infinity }) =>
-      reached.has(machine) ? [afterMs] : [],
+      leftOut.has(machine) ? [] : [inFull(shortened, machine, afterMs)],
     )
-    const allMs = times.length === 0 ? Infinity : inFull(publishedIn(dates, setting), Math.max(...times))
+    const allMs = times.length === 0 ? Infinity : Math.max(...times)
     const { broken, stopped = [] } = rollout ?? {}
     return { dates, allMs, ...naming(broken), ...(stopped.length > 0 && { stopped }) }
   })
@@ -164,9 +166,9 @@ const counted = (names: readonly string[]): Record<string, number> =>
   Object.fromEntries([...Map.groupBy(names, (name) => name)].map(([name, all]) => [name, all.length]))
 
 /** For each group the worst of some of these rollouts, each played again with a machine gone. */
-function* lossesAmong({ topology, limits }: Planned, rollouts: readonly Tried[]): Planning<readonly Loss[]> {
+function* lossesAmong(setting: Planned, rollouts: readonly Tried[]): Planning<readonly Loss[]> {
   const all = yield* tried(
-    groupsOf(topology).flatMap((group) =>
+    groupsOf(setting.topology).flatMap((group) =>
       leadingIn(group, rollouts).map(({ rollout, first }) => ({
         ...rollout.asked,
         lost: first,
@@ -176,8 +178,33 @@ function* lossesAmong({ topology, limits }: Planned, rollouts: readonly Tried[])
     ),
   )
   const losses = all.map(({ asked: { group, lost, max, anyway }, ...rollout }): Loss => ({
-    ...lossOf(topology, rollout, group, lost, max ?? limits?.[group]),
+    ...lossOf(setting, rollout, group, lost, max),
     ...naming(rollout.broken.filter((id) => !anyway.includes(id))),
   }))
   return [...Map.groupBy(losses, ({ group }) => group).values()].flatMap((its) => worstOf(its) ?? [])
+}
+
+/**
+ * Those that had their turn before a machine was lost have another with the next release. These rollouts are played apart, and only
+ * what breaks is taken from them: the figures of a loss are those of one release.
+ */
+function* withNextRelease(losses: readonly Loss[], rollouts: readonly Tried[]): Planning<readonly Loss[]> {
+  const all = yield* tried(
+    losses
+      .filter(({ broken, losesStore }) => broken === undefined && !losesStore)
+      .flatMap(({ group, machine }) =>
+        trailingIn(group, machine, rollouts).map(({ asked, arrivals }) => ({
+          ...asked,
+          lost: machine,
+          nextAfterMs: spanOf([arrivals]),
+        })),
+      ),
+  )
+  // what chance breaks in any rollout it may break in the next one, whoever is gone
+  const anyway = new Set(rollouts.flatMap(({ broken }) => broken))
+  return losses.map((loss) => {
+    const its = all.flatMap(({ asked, broken }) => (asked.lost === loss.machine ? broken : []))
+    const broken = [...new Set(its)].filter((id) => !anyway.has(id))
+    return broken.length === 0 ? loss : { ...loss, broken, withNextRelease: true }
+  })
 }

@@ -16,6 +16,7 @@ import { type Policy, SEEDED_POLICY } from '../updates/rollout/policy.ts'
 import { frozenMs, type Shortened, shortened, withoutBlackouts } from './blackouts.ts'
 
 const RELEASE = '1.1.0'
+const NEXT_RELEASE = '1.2.0'
 
 const HOUR_MS = 3_600_000
 const DAY_MS = 24 * HOUR_MS
@@ -105,6 +106,17 @@ export interface RolloutOptions {
   readonly at?: number | undefined
   /** Machines that ask for the release at once, in this order. */
   readonly asking?: readonly MachineId[] | undefined
+  /** Another release follows, no sooner than so long after the first. Absent: none does. */
+  readonly nextAfterMs?: number | undefined
+}
+
+/** So long after a release the windows and office hours come in the same order again, and at least `leastMs` have passed. */
+function sameTimeAgainMs(planned: Planned, leastMs: number): number {
+  const windows = planned.topology.machines.flatMap(({ window }) => (window ? timesOf(window) : []))
+  const isWeekly =
+    windows.some(({ days }) => days.length > 0) || [...policiesOf(planned).values()].some((each) => each.officeHours)
+  const periodMs = isWeekly ? WEEK_MS : windows.length > 0 ? DAY_MS : HOUR_MS
+  return Math.ceil(leastMs / periodMs) * periodMs
 }
 
 /** The longest that a rollout is given where no blackout is in its way. */
@@ -127,7 +139,7 @@ export function takingPart(topology: Topology): readonly MachineSpec[] {
 /** The schedule of one of many: each has a number. */
 export function rolloutOf(planned: Planned, number: number, options: RolloutOptions = {}): Schedule {
   const { limits, policies = [], ...setting } = planned
-  const { max, lost, blackout, asking = [] } = options
+  const { max, lost, blackout, asking = [], nextAfterMs } = options
   const { tuning } = setting
   const { at, topology } =
     blackout === undefined
@@ -139,7 +151,8 @@ export function rolloutOf(planned: Planned, number: number, options: RolloutOpti
   const longest = usualMs + (at === undefined ? 0 : Math.min(frozenMs(topology, at, usualMs), mostFrozenMs(planned)))
   // machines that wait for a window are at rest, so that a storm is over; only what happens in one can lose a machine. The
   // loss ends it, and the windows of the others may be days away
-  const stormMs = lost === undefined ? DAY_MS : longest
+  const nextMs = nextAfterMs === undefined ? 0 : sameTimeAgainMs(planned, nextAfterMs)
+  const stormMs = nextMs + (lost === undefined ? DAY_MS : longest)
   const groups = membersOf(topology).length === 0 ? [] : groupsOf(topology)
   return {
     ...{ seatrial: 'schedule', version: 1, seed: number },
@@ -156,29 +169,51 @@ export function rolloutOf(planned: Planned, number: number, options: RolloutOpti
       ...(lost === undefined
         ? []
         : [{ when: { on: 'reboot.started', machine: lost, plusMs: 0 }, do: 'power-cut', machine: lost } as const]),
-      ...published(topology, policies),
-      ...asking.map((machine): Step => ({ when: { at: PUBLISHED_AT_MS }, do: 'check-for-update', machine })),
+      ...served(topology, policies),
+      ...published(topology, RELEASE, PUBLISHED_AT_MS, asking),
+      ...(nextAfterMs === undefined ? [] : published(topology, NEXT_RELEASE, PUBLISHED_AT_MS + nextMs, asking, lost)),
     ],
   }
 }
 
-/** To every channel that somebody follows; without updates an operator asks all machines to reboot. */
-function published(topology: Topology, policies: readonly SetPolicy[]): readonly Step[] {
-  const when = { at: PUBLISHED_AT_MS }
-  if (!hasUpdates(topology)) return topology.machines.map(({ id }) => ({ when, do: 'ask-reboot', machine: id }))
-  const followed = new Set(topology.machines.flatMap(({ channel }) => channel ?? []))
-  const [first, ...later] = CHANNEL_ORDER.slice(0, 1 + CHANNEL_ORDER.findLastIndex((channel) => followed.has(channel)))
-  const own = [...followed].filter((channel) => !CHANNEL_ORDER.includes(channel))
+const followedIn = ({ machines }: Topology): ReadonlySet<string> =>
+  new Set(machines.flatMap(({ channel }) => channel ?? []))
+
+/** A server begins with alpha, beta and stable alone. */
+const ownChannelsOf = (topology: Topology): readonly string[] =>
+  [...followedIn(topology)].filter((channel) => !CHANNEL_ORDER.includes(channel))
+
+/** What the update server is told at the beginning. */
+function served(topology: Topology, policies: readonly SetPolicy[]): readonly Step[] {
+  const [when, followed] = [{ at: 0 }, followedIn(topology)]
   return [
-    // a server begins with alpha, beta and stable alone
-    ...own.map((channel): Step => ({ when: { at: 0 }, do: 'add-channel', channel })),
-    ...policies.filter(({ track }) => followed.has(track)).map((step): Step => ({ when: { at: 0 }, ...step })),
-    ...[...(first === undefined ? [] : [first]), ...own].map((channel): Step => ({
-      when,
-      do: 'publish',
-      version: RELEASE,
-      channel,
-    })),
-    ...later.map((channel): Step => ({ when, do: 'promote', version: RELEASE, channel })),
+    ...ownChannelsOf(topology).map((channel): Step => ({ when, do: 'add-channel', channel })),
+    ...policies.filter(({ track }) => followed.has(track)).map((step): Step => ({ when, ...step })),
+  ]
+}
+
+/**
+ * To every channel that somebody follows; without updates an operator asks all machines to reboot.
+ * @param gone is asked nothing: the others would have to wait for its answer
+ */
+function published(
+  topology: Topology,
+  version: string,
+  at: number,
+  asking: readonly MachineId[],
+  gone?: MachineId,
+): readonly Step[] {
+  const when = { at }
+  const toEach = (does: 'ask-reboot' | 'check-for-update', machines: readonly MachineId[]): readonly Step[] =>
+    machines.filter((machine) => machine !== gone).map((machine) => ({ when, do: does, machine }))
+  const all = topology.machines.map(({ id }) => id)
+  if (!hasUpdates(topology)) return toEach('ask-reboot', all)
+  const followed = followedIn(topology)
+  const [first, ...later] = CHANNEL_ORDER.slice(0, 1 + CHANNEL_ORDER.findLastIndex((channel) => followed.has(channel)))
+  const direct = [...(first === undefined ? [] : [first]), ...ownChannelsOf(topology)]
+  return [
+    ...direct.map((channel): Step => ({ when, do: 'publish', version, channel })),
+    ...later.map((channel): Step => ({ when, do: 'promote', version, channel })),
+    ...toEach('check-for-update', asking),
   ]
 }
