@@ -1,5 +1,7 @@
 import { expect, test } from '@jest/globals'
 import { askOnce, type Post } from '../../locksmith/fleetlock/strategy.ts'
+import type { Platform } from '../../machine/platform.ts'
+import { reference } from '../../machine/reference.ts'
 import { FLEETLOCK_HOST } from '../../machine/topology.ts'
 import { type Outcome, type Program, sleep } from '../../runtime/operation.ts'
 import { request } from '../../runtime/wire.ts'
@@ -14,7 +16,7 @@ const post: Post = function* (path, body, headers) {
 }
 
 /** How the server answered before, during and after a fault. */
-function answered(how: LockServerFault): readonly string[] {
+function answered(how: LockServerFault, platform = reference): readonly string[] {
   const said: string[] = []
   function* ask(): Program<void> {
     const ms = yield* timeFleetLock(1_000)
@@ -27,7 +29,7 @@ function answered(how: LockServerFault): readonly string[] {
     yield* mend(id)
     yield* ask()
   }
-  run(conductor(), undefined, { topology: { machines } })
+  run(conductor(), undefined, { topology: { machines }, platform })
   return said
 }
 
@@ -37,6 +39,20 @@ test.each([
   ['slow', 'late'],
 ] as const)('%s: it answers %s, until that is mended', (how, during) => {
   expect(answered(how)).toEqual(['at once', during, 'at once'])
+})
+
+test("the probe is none of the platform's business", () => {
+  const paths: string[] = []
+  const slow: Platform = {
+    ...reference,
+    *answerFleetLock(request, config) {
+      paths.push(request.path)
+      yield* sleep(2_000)
+      return yield* reference.answerFleetLock(request, config)
+    },
+  }
+  expect(answered('down', slow)).toEqual(['at once', 'never', 'at once'])
+  expect(paths.filter((path) => !path.startsWith('/v1/'))).toEqual([])
 })
 
 test('what it was killed in the middle of is not done, and it begins anew, with a source of its own', () => {

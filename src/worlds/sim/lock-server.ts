@@ -1,7 +1,9 @@
 // The FleetLock server of a simulation, which faults kill, stop and slow down.
 
+import { answer as ours } from '../../locksmith/fleetlock/server.ts'
 import { fleetLockConfig, type FleetLockPost, fleetLockService } from '../../machine/fleetlock.ts'
 import type { LateWrites } from '../../machine/late-writes.ts'
+import type { Platform } from '../../machine/platform.ts'
 import { FLEETLOCK_HOST } from '../../machine/topology.ts'
 import type { Reply } from '../../runtime/host.ts'
 import type { Outcome } from '../../runtime/operation.ts'
@@ -15,7 +17,16 @@ import type { SimContext } from './sim-context.ts'
 const SLOW = { delayMs: 500, jitterMs: 0 } as const
 
 /** A request that asks for nothing: whatever comes back shows that the server is there. */
-const ANYTHING: FleetLockPost & Json = { path: '/', body: '', headers: {} }
+const ANYTHING: FleetLockPost & Json = { path: '/-/healthy', body: '', headers: {} }
+
+type Answer = Platform['answerFleetLock']
+
+/**
+ * The probe waits in line with the machines' requests, but a platform's own piece never gets it: what that makes of a request which no
+ * machine sends must not decide a trial. The reference is left as it is, since the server knows it by its identity (`inItsOrder`).
+ */
+const sparedTheProbe = (answer: Answer): Answer =>
+  answer === ours ? ours : (request, config) => (request.path === ANYTHING.path ? ours : answer)(request, config)
 
 export class LockServer {
   readonly #context: SimContext
@@ -26,7 +37,7 @@ export class LockServer {
     this.#context = context
     this.#server = new SideServer(context, {
       name: FLEETLOCK_HOST,
-      program: () => fleetLockService(platform.answerFleetLock, fleetLockConfig(topology, tuning)),
+      program: () => fleetLockService(sparedTheProbe(platform.answerFleetLock), fleetLockConfig(topology, tuning)),
     })
   }
 
