@@ -17,18 +17,22 @@ export function silenced(what: string, probe: Probe): Observation {
   }
 }
 
-/** Waits until it answers. It may be down for its own reasons, a reboot say, and then its silence proves nothing. */
+/** This should answer again. It may be down for its own reasons, a reboot say, and then its silence proves nothing. */
+export function answering(what: string, probe: Probe): Observation {
+  if (probe === 'answers') return { verdict: 'seen', evidence: `${what} answers` }
+  return probe === 'down'
+    ? { verdict: 'inconclusive', evidence: `${what} is not running` }
+    : { verdict: 'unseen', evidence: `${what} does not answer` }
+}
+
+/** Waits until it answers. */
 export const answersAgain = (
   what: string,
   probe: () => Operation<Probe> | Program<Probe>,
   tuning: Tuning,
 ): Program<Observation> =>
   untilSeen(tuning, function* () {
-    const seen = yield* probe()
-    if (seen === 'answers') return { verdict: 'seen', evidence: `${what} answers` }
-    return seen === 'down'
-      ? { verdict: 'inconclusive', evidence: `${what} is not running` }
-      : { verdict: 'unseen', evidence: `${what} does not answer` }
+    return answering(what, yield* probe())
   })
 
 /**

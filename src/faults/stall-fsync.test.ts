@@ -29,6 +29,34 @@ test('the member reads what it has, and confirms nothing until its disk goes on'
   ])
 })
 
+/** What was seen of the stall, which is the last step. */
+function witnessed(members: number, ...steps: readonly Step[]): readonly string[] {
+  const played = { ...schedule(...steps), topology: cluster({ members, workers: 1 }) }
+  const { recording, judgement } = runTrialNow(simWorld, played, reference)
+  expect(judgement.verdict).toBe('holds')
+  return recording.events.flatMap((event) =>
+    event.kind === 'step.witnessed' && event.step === steps.length ? [`${event.verdict}: ${event.evidence}`] : [],
+  )
+}
+
+test.each([1, 2])(
+  'it is seen in a store of %d, where no other member can confirm anything without this one',
+  (members) => {
+    expect(witnessed(members, stall)).toEqual([expect.stringMatching(/^seen: /), expect.stringMatching(/^seen: /)])
+  },
+)
+
+test.each([2, 3])('it proves nothing in a store of %d that has no majority anyway, and says why', (members) => {
+  const kills = ['m1', 'm2']
+    .slice(0, members - 1)
+    .map((machine): Step => ({ when: { at: 0 }, do: 'kill-member', machine, forMs: 60_000 }))
+  const moot = 'moot: etcd on m0 confirms no read, but the store has no majority that would'
+  expect(witnessed(members, ...kills, { ...stall, when: { at: 1_000 } })).toEqual([
+    moot,
+    expect.stringMatching(/^seen: /),
+  ])
+})
+
 test.each([43_500, 45_000, 47_000])(
   'a majority that comes back while its end is looked for, after %d ms without power, proves nothing against it',
   (forMs) => {

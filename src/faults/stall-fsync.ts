@@ -3,13 +3,13 @@
 // clients what it had, and what they have asked of it is done once the disk goes on.
 
 import { revisionNow } from '../machine/store-room.ts'
-import { membersOf, type Topology } from '../machine/topology.ts'
+import { majorityOf, membersOf, type Topology } from '../machine/topology.ts'
 import type { Program } from '../runtime/operation.ts'
 import { noMemberOn } from '../steps/missing.ts'
 import { type Probe, probeMember, resumeFsync, stallFsync } from '../worlds/world.ts'
-import type { Fault } from './fault.ts'
+import type { Fault, Observation } from './fault.ts'
 import { MEMBER_LINKS } from './isolate-member.ts'
-import { answersAgain, silenced } from './observation.ts'
+import { answering, silenced, untilSeen } from './observation.ts'
 import { onMachine, type OnMachine } from './on-machine.ts'
 
 export const stallFsyncFault: Fault<OnMachine<'stall-fsync'>> = {
@@ -26,33 +26,57 @@ export const stallFsyncFault: Fault<OnMachine<'stall-fsync'>> = {
   *apply({ machine }, { topology, tuning }) {
     const cannot = yield* stallFsync(machine)
     if (cannot !== undefined) return cannot
-    const what = `a read that etcd on ${machine} must have confirmed`
     return {
       *begun() {
-        return silenced(what, yield* probeConfirmed(machine, topology))
+        return observed(machine, yield* probeStalled(machine, topology), silenced)
       },
       *mend() {
         yield* resumeFsync(machine)
       },
       *ended() {
-        return yield* answersAgain(what, () => probeAgain(machine, topology), tuning)
+        return yield* untilSeen(tuning, () => resumed(machine, topology))
       },
     }
   },
 }
 
-/** Does the member answer what it needs the others for? `down`: nobody does, or it does not run. */
-function* probeConfirmed(machine: string, topology: Topology): Program<Probe> {
+/** `no-majority`: it does not answer, and nor does any other. */
+type Confirming = Probe | 'no-majority'
+
+/** Does the member answer what it needs the others for? */
+function* probeConfirmed(machine: string, topology: Topology): Program<Confirming> {
   if ((yield* probeMember(machine)) === 'down') return 'down'
   if ((yield* revisionNow(machine)) !== undefined) return 'answers'
   for (const other of membersOf(topology)) {
     if (other !== machine && (yield* revisionNow(other)) !== undefined) return 'silent'
   }
-  return 'down'
+  return 'no-majority'
+}
+
+/** During the fault: where all the others are too few for a majority, and none of them is away, it is the stall that silences them too. */
+function* probeStalled(machine: string, topology: Topology): Program<Confirming> {
+  const seen = yield* probeConfirmed(machine, topology)
+  const others = membersOf(topology).filter((member) => member !== machine)
+  if (seen !== 'no-majority' || others.length >= majorityOf(others.length + 1)) return seen
+  for (const other of others) if ((yield* probeMember(other)) !== 'answers') return seen
+  return 'silent'
 }
 
 /** After the fault: if there was no majority when the member was asked, and one when the others were, it is asked once more. */
-function* probeAgain(machine: string, topology: Topology): Program<Probe> {
+function* probeAgain(machine: string, topology: Topology): Program<Confirming> {
   const seen = yield* probeConfirmed(machine, topology)
   return seen === 'silent' && (yield* revisionNow(machine)) !== undefined ? 'answers' : seen
+}
+
+/** @param shows what a probe means, now that the fault has begun or ended */
+function observed(machine: string, seen: Confirming, shows: (what: string, probe: Probe) => Observation): Observation {
+  const member = `etcd on ${machine}`
+  if (seen === 'no-majority') {
+    return { verdict: 'inconclusive', evidence: `${member} confirms no read, but the store has no majority that would` }
+  }
+  return shows(seen === 'down' ? member : `a read that ${member} must have confirmed`, seen)
+}
+
+function* resumed(machine: string, topology: Topology): Program<Observation> {
+  return observed(machine, yield* probeAgain(machine, topology), answering)
 }
