@@ -33,7 +33,9 @@ function rebooted(platform: Platform, settleMs: number, ...steps: readonly Step[
 }
 
 test('it breaks the promise if it waits for nothing', () =>
-  expect(says(rebooted(stuck, 20_000), ID)).toMatch(/^m1 has not booted well since 00:01\.\d, though it has power\.$/))
+  expect(says(rebooted(stuck, 20_000), ID)).toMatch(
+    /^m1 has not booted well since 00:01\.\d, though it has power\. It was given 19\d{3} ms for it, from 00:0\d\.\d on: settleMs of the tuning sets how long\.$/,
+  ))
 
 test('it leaves the run undecided where it has had little time', () =>
   expect(about(rebooted(stuck, 1_000), ID).kind).toBe('undecided'))

@@ -42,11 +42,13 @@ export const machinesComeUp: Invariant = {
       const last = trace.findLast(({ kind }) => kind === 'boot.slot' || kind === 'boot.started')
       const says = `${id} has not booted well since ${good ? clock(good.at) : 'the run began'}, though it has power`
       const rebooted = trace.findLast((event) => event.kind === 'reboot.started')
-      const chanceMs = judged.at - Math.max(settle.at, rebooted?.at ?? 0)
+      const from = Math.max(settle.at, rebooted?.at ?? 0)
+      const chanceMs = judged.at - from
       if (hasSlots(view) ? chanceMs >= fallsBackWithinMs(view) : waitsForNothing(view, id, settling)) {
         const own = fleet && busyWithItself(view, settling) // a boot waits for the cluster's units
         if (own !== undefined) return undecided(`${says}; ${own}`)
-        return violated({ says: `${says}.`, at: judged.at, events: last ? [last.id] : [] })
+        const given = `It was given ${Math.round(chanceMs)} ms for it, from ${clock(from)} on: settleMs of the tuning sets how long`
+        return violated({ says: `${says}. ${given}.`, at: judged.at, events: last ? [last.id] : [] })
       }
       if (waitOf(view, id)?.forGood === false) early = true
     }

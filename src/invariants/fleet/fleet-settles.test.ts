@@ -64,6 +64,22 @@ describe('fleet-settles', () => {
     expect(settled(story, MOST_MS / 2 - 10)).toBe('undecided')
   })
 
+  test('says why it is undecided, and names settleMs where that can never be enough', () => {
+    const story = () => new FleetStory().create(DB).place(DB, 'm0').load(DB, 'm0')
+    const so =
+      'db.service has not started on m0, and that has been so since 00:00.0, but the fleet had only 1001 ms for it'
+    expect(about(story().settle(1_000), 'fleet-settles')).toMatchObject({
+      why: `${so}, of the ${MOST_MS / 2} ms that it may take`,
+    })
+    const hurried = story()
+    hurried.setting = { ...hurried.setting, tuning: { ...hurried.setting.tuning, settleMs: 1_000 } }
+    expect(about(hurried.settle(1_000), 'fleet-settles')).toMatchObject({
+      why: expect.stringMatching(
+        / 1001 ms for it, of the \d+ ms that it may take: settleMs of the tuning is only 1000$/,
+      ),
+    })
+  })
+
   test('is violated all the same where another service goes on and on', () => {
     const story = settling(running().create('b.service').place('b.service', 'm1').load('b.service', 'm1'))
     for (let i = 0; i < 10; i++)

@@ -47,11 +47,18 @@ export const fleetSettles: Invariant = {
         return violated({ says: `${so(begun.at)}.`, at: judged.at, events: [begun.id] })
       }
       const hadAll = judged.at - settle.at >= Math.max(view.tuning.settleMs - 1, atLeastMs)
-      if (busySince > settle.at || !hadAll) return undecided(so(since))
+      if (busySince > settle.at || !hadAll)
+        return undecided(`${so(since)}, but ${tooEarly(view, judged.at - since, atLeastMs)}`)
       const begun = eventSince(view, (state, event) => state.firstPending(lostAt(event)) !== undefined) ?? judged
       const says = `${so(since)}; units had not come to rest once since the last fault was mended at ${clock(settle.at)}.`
       return violated({ says, at: judged.at, events: [begun.id] })
     }),
+}
+
+/** Why what is pending is no violation yet. */
+function tooEarly({ tuning: { settleMs } }: View, hadMs: number, mayTakeMs: number): string {
+  const had = `the fleet had only ${Math.floor(hadMs)} ms for it, of the ${Math.ceil(mayTakeMs)} ms that it may take`
+  return settleMs < mayTakeMs ? `${had}: settleMs of the tuning is only ${settleMs}` : had
 }
 
 /** A machine that went without a word is waited for: two lifetimes of its session, and that of its term if it led. */

@@ -1,5 +1,6 @@
 import { expect, test } from '@jest/globals'
-import { about } from '../updates/update-story-fixture.ts'
+import { FLEETLOCK_HOST } from '../../machine/topology.ts'
+import { about, says } from '../updates/update-story-fixture.ts'
 import { LockStory } from './lock-story-fixture.ts'
 
 const verdictOn = (story: LockStory) => about(story.begin('m0').judged(), 'reboot-holds-lock')
@@ -19,4 +20,34 @@ test('it knows what it has done itself, however short ago', () => {
     violation: { says: expect.stringContaining('it had given it back itself') },
   })
   expect(verdictOn(holding().release('m0').acquire('m0')).kind).toBe('holds')
+})
+
+const saidOf = (story: LockStory): string => says(story.judged(), 'reboot-holds-lock')
+
+/** A daemon that names a revision in which it wrote a key of its own. */
+function beginsWith(story: LockStory, revision: number): LockStory {
+  story.say('m0.1', { kind: 'reboot.started', machine: 'm0', group: '', strategy: 'etcd-lock', revision })
+  return story
+}
+
+test.each([
+  ['a daemon that names no revision', () => new LockStory(3).begin('m0')],
+  ['a daemon that names one', () => beginsWith(new LockStory(3), 2)],
+  ['a machine that asks a server', () => new LockStory(3, 'fleetlock').begin('m0')],
+])('where nobody ever wrote the semaphore, it names the key that counts: %s', (_, story) => {
+  expect(saidOf(story()).split('without the lock: ')[1]).toBe(
+    'it never took it. Nobody wrote coreos.com/updateengine/rebootlock/semaphore in the whole run, and that key alone counts as the lock of its group.',
+  )
+})
+
+test('it speaks of no semaphore that was written only later', () => {
+  expect(saidOf(beginsWith(new LockStory(3), 0).acquire('m1'))).toMatch(
+    /: its group had no semaphore yet in revision 0\.$/,
+  )
+})
+
+test("it names no key to somebody else's server, whose answers count", () => {
+  const story = new LockStory(3, 'fleetlock')
+  story.say(`${FLEETLOCK_HOST}.1`, { kind: 'fleetlock.on-trial', program: './server.py', slots: 1 })
+  expect(saidOf(story.begin('m0'))).toMatch(/: it never took it\.$/)
 })

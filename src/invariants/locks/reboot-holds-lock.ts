@@ -1,7 +1,9 @@
+import { semaphoreKey } from '../../locksmith/semaphore.ts'
 import { machineOf } from '../../machine/topology.ts'
 import { type Invariant, each } from '../invariant.ts'
 import { clock } from '../history/clock.ts'
 import { configurationsOf } from '../history/configurations.ts'
+import { eventsOf } from '../history/kinds.ts'
 import { stoodStill } from '../history/stood-still.ts'
 import { needsLock } from './overlap.ts'
 import { countWhere } from '../history/timeline.ts'
@@ -33,12 +35,16 @@ export const rebootHoldsLock: Invariant = {
 
 function notHolding(view: View, reboot: Reboot): { says: string; events: readonly string[] } | undefined {
   const { at } = reboot.started
+  if (isNeverWritten(view, reboot)) {
+    const nobody = `Nobody wrote ${semaphoreKey(reboot.group)} in the whole run`
+    return { says: `it never took it. ${nobody}, and that key alone counts as the lock of its group`, events: [] }
+  }
   const revision = grantOf(view, reboot)
   if (revision === null) return { says: 'it never took it', events: [] }
   const version = semaphoreAt(view, reboot.group, revision)
-  if (!version?.semaphore?.holders.includes(reboot.machine)) {
-    const events = version ? [version.event.id] : []
-    return { says: `the semaphore of revision ${revision} does not list it`, events }
+  if (!version) return { says: `its group had no semaphore yet in revision ${revision}`, events: [] }
+  if (!version.semaphore?.holders.includes(reboot.machine)) {
+    return { says: `the semaphore of revision ${revision} does not list it`, events: [version.event.id] }
   }
   const left = groupLeft(view, reboot, version.event.at)
   if (left) return { says: `it took that of a group which it had left at ${clock(left.at)}`, events: [left.id] }
@@ -50,6 +56,10 @@ function notHolding(view: View, reboot: Reboot): { says: string; events: readonl
   const own = lost && lost.event.at <= at && ownRelease(view, reboot, revision)
   return own ? { says: `it had given it back itself at ${clock(own.at)}`, events: [own.id, lost.event.id] } : undefined
 }
+
+/** Then the platform may well keep a lock, under a key that no judge reads. Somebody else's server may: its answers count. */
+const isNeverWritten = (view: View, { group, started }: Reboot): boolean =>
+  !view.versions.has(group) && (started.strategy !== 'fleetlock' || eventsOf(view, 'fleetlock.on-trial').length === 0)
 
 /** What the machine asked for after it had got the slot in this revision, and before its reboot; unless it was refused. */
 const ownRelease = (view: View, { machine, group, started }: Reboot, revision: number) =>

@@ -237,7 +237,8 @@ describe('no-machine-lost', () => {
 describe('machines-come-up', () => {
   test('is violated by a machine that starts a release again and again', () => {
     const story = offered().grant('m0', '2.0.0').install('m0', '2.0.0').reboot('m0').start('m0', 'b', '2.0.0')
-    const sentence = /^m0 has not booted well since 00:00\.0, though it has power\.$/
+    const sentence =
+      /^m0 has not booted well since 00:00\.0, though it has power\. It was given \d+ ms for it, from 00:00\.0 on: settleMs of the tuning sets how long\.$/
     expect(says(story.start('m0', 'b', '2.0.0').settle(), 'machines-come-up')).toMatch(sentence)
   })
 
