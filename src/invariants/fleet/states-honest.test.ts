@@ -103,6 +103,18 @@ describe('states-honest', () => {
   test('is undecided where there was no time yet to say it', () =>
     expect(settled(running().states(DB, 'm0', undefined), MOST_MS / 2 - 10)).toBe('undecided'))
 
+  test('and says until when there would have been', () =>
+    expect(
+      about(
+        running()
+          .states(DB, 'm0', undefined)
+          .settle(MOST_MS / 2 - 10),
+        'states-honest',
+      ),
+    ).toMatchObject({
+      why: expect.stringMatching(/, but it had until \d\d:\d\d\.\d to be put right, and the run ended before$/),
+    }))
+
   test('counts from when the last thing was so that was said of the unit on the machine', () => {
     const story = running()
     story.states(DB, 'm0', undefined).phase('heal').phase('settle')

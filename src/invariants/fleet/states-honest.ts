@@ -28,7 +28,9 @@ export const statesHonest: Invariant = {
       if (oldest === undefined) return held(shown.size)
       const { subject, says, since } = oldest
       const so = (at: number): string => `${says}, and that has been so since ${clock(at)}`
-      if (judged.at < Math.max(since + toleratedMs(view), expiresBy(view, since))) return undecided(so(since))
+      const dueAt = Math.max(since + toleratedMs(view), expiresBy(view, since))
+      if (judged.at < dueAt)
+        return undecided(`${so(since)}, but it had until ${clock(dueAt)} to be put right, and the run ended before`)
       const begun =
         eventSince(view, (state) => [...state.mismatches()].some((mismatch) => subjectOf(mismatch) === subject)) ??
         judged

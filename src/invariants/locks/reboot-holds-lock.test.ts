@@ -31,14 +31,16 @@ function beginsWith(story: LockStory, revision: number): LockStory {
 }
 
 test.each([
-  ['a daemon that names no revision', () => new LockStory(3).begin('m0')],
-  ['a daemon that names one', () => beginsWith(new LockStory(3), 2)],
+  ['a daemon that names a revision', () => beginsWith(new LockStory(3), 2)],
   ['a machine that asks a server', () => new LockStory(3, 'fleetlock').begin('m0')],
 ])('where nobody ever wrote the semaphore, it names the key that counts: %s', (_, story) => {
   expect(saidOf(story()).split('without the lock: ')[1]).toBe(
     'it never took it. Nobody wrote coreos.com/updateengine/rebootlock/semaphore in the whole run, and that key alone counts as the lock of its group.',
   )
 })
+
+test('a daemon that asked for nothing is told no more than that', () =>
+  expect(saidOf(new LockStory(3).begin('m0'))).toMatch(/: it never took it\.$/))
 
 test('it speaks of no semaphore that was written only later', () => {
   expect(saidOf(beginsWith(new LockStory(3), 0).acquire('m1'))).toMatch(

@@ -35,7 +35,7 @@ export const rebootHoldsLock: Invariant = {
 
 function notHolding(view: View, reboot: Reboot): { says: string; events: readonly string[] } | undefined {
   const { at } = reboot.started
-  if (isNeverWritten(view, reboot)) {
+  if (hasOtherLock(view, reboot)) {
     const nobody = `Nobody wrote ${semaphoreKey(reboot.group)} in the whole run`
     return { says: `it never took it. ${nobody}, and that key alone counts as the lock of its group`, events: [] }
   }
@@ -57,9 +57,10 @@ function notHolding(view: View, reboot: Reboot): { says: string; events: readonl
   return own ? { says: `it had given it back itself at ${clock(own.at)}`, events: [own.id, lost.event.id] } : undefined
 }
 
-/** Then the platform may well keep a lock, under a key that no judge reads. Somebody else's server may: its answers count. */
-const isNeverWritten = (view: View, { group, started }: Reboot): boolean =>
-  !view.versions.has(group) && (started.strategy !== 'fleetlock' || eventsOf(view, 'fleetlock.on-trial').length === 0)
+/** It goes by a grant, and there is no semaphore: its platform may keep a lock under a key that no judge reads. Of somebody else's server the answers count. */
+const hasOtherLock = (view: View, { group, started }: Reboot): boolean =>
+  !view.versions.has(group) &&
+  (started.strategy === 'fleetlock' ? eventsOf(view, 'fleetlock.on-trial').length === 0 : started.revision !== null)
 
 /** What the machine asked for after it had got the slot in this revision, and before its reboot; unless it was refused. */
 const ownRelease = (view: View, { machine, group, started }: Reboot, revision: number) =>
