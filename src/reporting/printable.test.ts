@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals'
 import fc from 'fast-check'
-import { escapedInJson, printable, printableLine, printableValue, shortened } from './printable.ts'
+import { escapedInJson, printable, printableLine, shortened } from './printable.ts'
 
 test('what steers a terminal is shown as a picture', () => {
   expect(printableLine('a\u001b[31mb\u0000\nc\td\u007f')).toBe('a␛[31mb␀␊c␉d␡')
@@ -15,10 +15,6 @@ test('no text keeps half a character or a control', () => {
       return shown.isWellFormed() && !/\p{Cc}/u.test(shown) && printableLine(shown) === shown
     }),
   )
-})
-
-test('all strings of a value are made printable, keys too', () => {
-  expect(printableValue({ 'a\n': ['\u001b', 1, null, { b: true }] })).toEqual({ 'a␊': ['␛', 1, null, { b: true }] })
 })
 
 test('escaped JSON is the same data', () => {

@@ -12,34 +12,6 @@ export const printable = (text: string): string => text.toWellFormed().replace(C
 export const printableLine = (text: string): string =>
   printable(text.replaceAll('\n', '\u240a').replaceAll('\t', '\u2409'))
 
-/**
- * Every string in a value, keys too, on one line each. For a format whose marks are themselves control characters. What needs
- * no change is not copied: a history is long, and hardly ever has any.
- */
-export function printableValue<T>(value: T): T {
-  return cleaned(value) as T // the same shape: only strings are replaced, by strings
-}
-
-function cleaned(value: unknown): unknown {
-  if (isClean(value)) return value
-  if (typeof value === 'string') return printableLine(value)
-  if (Array.isArray(value)) return value.map(cleaned)
-  return Object.fromEntries(Object.entries(value as object).map(([key, each]) => [cleaned(key), cleaned(each)]))
-}
-
-/** Whether nothing in it would change. */
-function isClean(value: unknown): boolean {
-  if (typeof value === 'string') return PLAIN.test(value) || printableLine(value) === value
-  if (typeof value !== 'object' || value === null) return true
-  if (Array.isArray(value)) return value.every(isClean)
-  for (const key in value) {
-    if (!isClean(key) || !isClean((value as Record<string, unknown>)[key])) return false
-  }
-  return true
-}
-
-const PLAIN = /^[ -~]*$/
-
 /** Unicode has a picture for each of the oldest ones; the others become a box. */
 function visible(char: string): string {
   const code = char.charCodeAt(0)

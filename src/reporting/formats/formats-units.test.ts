@@ -5,7 +5,7 @@ import { parseResult } from '../result-codec.ts'
 import type { RunResult } from '../result.ts'
 import { hostileResult } from '../sample-hostile.ts'
 import { withHostileUnits } from '../sample-strangers.ts'
-import { passingSample } from '../sample-result.ts'
+import { judgementOf, passingSample } from '../sample-result.ts'
 import { manyUnitsSample, restartingSample, unitsSample } from '../sample-units.ts'
 import { harms } from './harms-fixture.ts'
 import { formatOf, formats } from './index.ts'
@@ -46,6 +46,36 @@ describe.each(formats)('the format $id, of a run with units', ({ id, render }) =
   test('takes little time for a unit that is started again and again', () => {
     const seconds = processorSeconds(() => render(restarting, plain))
     expect(seconds).toBeLessThan(10) // 0.5 s; it would be minutes if each copy were held against each
+  })
+})
+
+describe('what is said goes by texts as they are, not as they are shown', () => {
+  test.each(formats)('in $id an image may end its line, or follow a tab', ({ render }) => {
+    const file = '[Service]\nExecStartPre=docker pull\texample/db x\nExecStart=docker run example/web\nRestart=always\n'
+    const steps = [{ when: { at: 0 }, do: 'start-unit', machine: 'm0', unit: 'web.service', file }] as const
+    const apps = { 'example/web': {}, 'example/db': {}, 'example/none': {} }
+    const passing = passingSample()
+    const text = render({ ...passing, schedule: { ...passing.schedule, steps, apps } }, plain)
+    expect(/No unit names [^“]*/.exec(text)?.[0] ?? 'json').toMatch(
+      /^(?:No unit names example\/none, which is in |json)$/,
+    )
+  })
+
+  test('in the terminal a crash is told by the first line of its stack', () => {
+    const stamp = { id: 'm0.1/9999', at: 1, source: 'm0.1', seq: 9999 }
+    const crash = {
+      ...stamp,
+      kind: 'program.crashed',
+      program: 'agent',
+      stack: 'Error: no\n    at f (a.ts:1)',
+    } as const
+    const broken = { kind: 'violated', violation: { says: 'It crashed.', at: 1, events: [crash.id] } } as const
+    const result = {
+      ...passingSample(),
+      judgement: judgementOf({ 'locks-drain': broken }, 'violated'),
+      events: [crash],
+    }
+    expect(rendered('terminal', result)).toContain('agent crashed: Error: no  m0.1/9999')
   })
 })
 
