@@ -5,6 +5,7 @@ import { stepsToNowhere } from './nowhere.ts'
 import { shortened } from './printable.ts'
 import type { RunResult } from './result.ts'
 import { cutShortWords, type StepOutcome, stepOutcomes } from './steps.ts'
+import { StormEnd } from './storm-end.ts'
 import { capital, count } from './time-words.ts'
 
 const LONGEST = 160
@@ -17,8 +18,11 @@ export function leftOut(result: RunResult): readonly string[] {
     steps.filter((step) => step.answered?.outcome === outcome && !told.has(step.number))
   const skipped = steps.filter(({ applied }) => applied === undefined)
   const cutShort = steps.filter(({ cutShortMs }) => cutShortMs !== undefined)
+  const end = new StormEnd(result)
+  const remedies = skipped.flatMap(({ step }) => end.remedy(step) ?? [])
   return [
     ...sentence('Never done', skipped, ({ skipped: why }) => why?.why ?? 'its time never came'),
+    ...remedies.slice(0, 1),
     ...sentence('Cut short', cutShort, cutShortWords),
     ...sentence('Failed', answered('fail'), ({ answered: answer }) => answer?.detail),
     ...sentence('Not known to be done', answered('unknown'), ({ answered: answer }) => answer?.detail),

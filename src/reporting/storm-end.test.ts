@@ -72,6 +72,39 @@ describe('a step that was skipped', () => {
     })
   })
 
+  describe('for a window that opens after the storm', () => {
+    const window = { start: '00:01', length: '1h' }
+    const topology = { machines: cluster({ both: 3 }).machines.map((spec) => ({ ...spec, window })) }
+    const steps = [...asks, compact({ on: 'reboot.started', nth: 2, plusMs: 0 })]
+    const within = (stormMs: number) => ran(steps, { topology, tuning: { ...QUICK, stormMs, settleMs: 120_000 } })
+
+    test('says when its trigger came, and what to do', () => {
+      const result = within(10_000)
+      const second = result.events.filter(({ kind }) => kind === 'reboot.started')[1]
+      expect(lastOutcome(result)).toBe(
+        `skipped: its trigger came at ${clock(second?.at ?? 0)}, when the storm was over`,
+      )
+      expect(headline(result)).toMatch(/The storm ends after 10 s: set startsAt nearer .* a larger tuning\.stormMs\./)
+    })
+
+    test('which helps', () => expect(headline(within(120_000))).not.toMatch(/Never done|storm/))
+  })
+
+  test('for an instant after the storm says what to do, and one whose trigger never came does not', () => {
+    expect(headline(ran([...asks, compact({ at: 20_000 })]))).toContain('The storm ends after 10 s: run a copy')
+    expect(headline(ran([...asks, compact({ on: 'unit.up', plusMs: 0 })]))).not.toContain('storm')
+  })
+
+  test('for a storm that ended early is not told to allow a longer one', () => {
+    const result = ran([...asks, compact({ on: 'boot.good', machine: 'm2', plusMs: 0 })])
+    const last = result.events.at(-1)!
+    const good = { ...last, kind: 'boot.good', machine: 'm2', boot: 2 } as const
+    const late = { ...result, events: result.events.toSpliced(-1, 0, good) }
+    expect(headline(late)).toContain(
+      'The storm ended once all was at rest: a step “wait” at a later time keeps it going.',
+    )
+  })
+
   test('says so where it waited for its turn', () => {
     const steps = [...asks, compact({ on: 'unit.up', plusMs: 0 }), compact({ on: 'lock.granted', plusMs: 0 })]
     expect(lastOutcome(ran(steps, { inTurn: true }))).toMatch(/came at \S+, but the storm ended before its turn$/)
