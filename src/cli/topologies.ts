@@ -16,6 +16,7 @@ import type { Step } from '../schedule/schedule.ts'
 import { slipsOfSteps } from '../schedule/slips.ts'
 import { unitsBrought } from '../schedule/with-units.ts'
 import { misspeltApps, passedOverIn } from './doubts.ts'
+import { downAtOnce } from './down-at-once.ts'
 import { UsageError } from './exit.ts'
 import { readSetting, withItsFiles } from './files.ts'
 import { windowsOfNoLength } from './no-length.ts'
@@ -126,12 +127,9 @@ export function neverOpen(own: OwnCluster): readonly string[] {
 }
 
 /** What a cluster's file says, or leaves unsaid, and likely does not mean: a line each. */
-export function remarksOn({
-  topology: { machines },
-  limits = {},
-  apps,
-  unitFiles = [],
-}: OwnCluster): readonly string[] {
+export function remarksOn(own: OwnCluster): readonly string[] {
+  const { topology, limits = {}, apps, unitFiles = [], needNotRun = [] } = own
+  const { machines } = topology
   const { free = [], locked = [] } = Object.groupBy(
     machines.filter(({ strategy }) => strategy !== 'off'),
     (spec) => (strategyOf(spec) === 'reboot' ? 'free' : 'locked'),
@@ -153,16 +151,8 @@ export function remarksOn({
       return first === undefined ? [] : `${group} comes after ${first}, and does not wait for its last machine to soak`
     }),
   )
-  const withUnits = [...new Set(locked.flatMap(({ group, fleet }) => (fleet ? group : [])))]
-  const atOnce = withUnits.reduce((sum, group) => sum + (limits[group] ?? 1), 0)
-  const apart = `units run in ${withUnits.length} groups with a lock each, so ${atOnce} instances of one may be down at once, and no promise breaks`
+  const toRun = unitFiles.filter(({ name }) => !needNotRun.includes(name))
+  const together = downAtOnce({ ...own, machines, limits }, toRun).map((says) => printableLine(says))
   const doubts = [...passedOverIn(unitFiles), ...misspeltApps(apps, unitFiles)].map((doubt) => printableLine(doubt))
-  return [
-    ...windowsOfNoLength(machines),
-    ...inVain,
-    ...empty,
-    ...early,
-    ...(withUnits.length > 1 ? [apart] : []),
-    ...doubts,
-  ]
+  return [...windowsOfNoLength(machines), ...inVain, ...empty, ...early, ...together, ...doubts]
 }
