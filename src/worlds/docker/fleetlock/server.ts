@@ -119,6 +119,8 @@ export class LockServer implements Disposable {
   /** The status of its answer to a request that asks for nothing; a text: why there was none. */
   #ask(withinMs: number): Promise<number | string> {
     const { pod } = this.#options
-    return statusOf(pod.url(FLEETLOCK_PROXY_PORT) + (pod.theirs?.program.ready ?? '/'), withinMs)
+    // ours answers this path before a platform's own piece, which need not expect what no machine sends
+    const path = pod.theirs ? (pod.theirs.program.ready ?? '/') : '/-/healthy'
+    return statusOf(pod.url(FLEETLOCK_PROXY_PORT) + path, withinMs)
   }
 }
