@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterAll, expect, test } from '@jest/globals'
 import { QUICK, QUICK_FLEET } from '../machine/tuning.ts'
 import { cluster } from '../schedule/arbitrary.ts'
-import { neverOpen, remarksOn, settingsAmong, takenApart, takenFrom } from './topologies.ts'
+import { beyondARun, neverOpen, remarksOn, settingsAmong, takenApart, takenFrom } from './topologies.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'seatrial-topologies-'))
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -142,4 +142,17 @@ test('the day is drawn where windows go by it, and one that is given may leave t
   expect(neverOpen({ topology, tuning, startsAt: own.startsAt })).toEqual([
     'm1 and 1 more may not reboot in a run that begins at 2026-03-10T20:00:00Z: without startsAt, runs begin near the windows',
   ])
+})
+
+test('where windows keep members apart, a hunt says that it does not try one that stays away', () => {
+  const window = { start: 'Sun 2:00', length: '1h' }
+  const said = (all: object, first: object) =>
+    beyondARun({
+      topology: { machines: machines.map((spec, index) => ({ ...spec, ...all, ...(index === 0 && first) })) },
+    })
+  expect(said({ window }, { group: 'apart' })).toEqual([expect.stringMatching(/seatrial plan tries that$/)])
+  expect(said({ window, strategy: 'reboot' }, {})).toHaveLength(1)
+  expect(said({ window }, {})).toEqual([])
+  expect(said({ window }, { group: 'apart', strategy: 'off' })).toEqual([])
+  expect(said({}, { group: 'apart' })).toEqual([])
 })

@@ -126,6 +126,16 @@ export function neverOpen(own: OwnCluster): readonly string[] {
   return [`${who} may not reboot in a run that begins at ${startsAt}: without startsAt, runs begin near the windows`]
 }
 
+/** What a run of hours cannot show, where it takes windows to keep members of etcd apart. None: one lock does. */
+export function beyondARun({ topology }: OwnCluster): readonly string[] {
+  const members = topology.machines.filter(({ roles, strategy }) => roles.includes('etcd') && strategy !== 'off')
+  const locks = new Set(members.map((spec) => (strategyOf(spec) === 'reboot' ? spec : spec.group)))
+  if (locks.size < 2 || !members.some(hasHours)) return []
+  return [
+    "a member of etcd that is not back when another one's window opens, maybe days later: seatrial plan tries that",
+  ]
+}
+
 /** What a cluster's file says, or leaves unsaid, and likely does not mean: a line each. */
 export function remarksOn(own: OwnCluster): readonly string[] {
   const { topology, limits = {}, apps, unitFiles = [], needNotRun = [] } = own

@@ -27,6 +27,7 @@ import { show, showFiles } from '../show.ts'
 import { refuse } from '../slips.ts'
 import { paint, print, warn } from '../terminal.ts'
 import {
+  beyondARun,
   neverOpen,
   type OwnCluster,
   remarksOn,
@@ -89,7 +90,7 @@ export async function huntCommand(options: HuntCommandOptions, command?: Command
     warn(`${paint.yellow('left out')} --${name}, which is about drawn machines: those of --topology are as they are`)
   }
   if (own) refuse(options.topology ?? '', channelSlips(own.topology, CHANNEL_ORDER))
-  for (const why of own ? neverOpen(own) : []) warn(`${paint.yellow('untried')}  ${why}`)
+  for (const why of own ? [...neverOpen(own), ...beyondARun(own)] : []) warn(`${paint.yellow('untried')}  ${why}`)
   const named = options.units === undefined ? undefined : readUnits(options.units)
   const unitFiles = named ?? own?.unitFiles
   // those of --units take the place of the cluster's, and what fleet passes over in them was said when they were read

@@ -113,8 +113,11 @@ async function settingOf(given: string | undefined, { members, workers, window, 
     given === undefined ? withoutSteps(clusterWith(members, workers, window)) : await takenApart(given)
   const { topology, tuning: own, limits, startsAt } = cluster
   refuse(given ?? '', channelSlips(topology, CHANNEL_ORDER))
+  const realistic = hasUpdates(topology) ? REALISTIC_UPDATES : REALISTIC
+  const paced = own ? pacedFor(own, realistic) : realistic
+  const tuning = { ...(hasFleet(topology) ? fleetTimes(paced) : paced), ...(boot !== undefined && { bootMs: boot }) }
   const remarks = [
-    ...remarksOn({ topology, limits }),
+    ...remarksOn({ topology, limits, tuning }),
     ...policies
       .filter(({ track }) => topology.machines.every(({ channel }) => channel !== track))
       .map(({ track }) => `no machine follows ${track}: its policy changes nothing`),
@@ -132,10 +135,7 @@ async function settingOf(given: string | undefined, { members, workers, window, 
   }
   if (startsAt !== undefined)
     warn(`${paint.yellow('left out')} startsAt: a plan is for a release at any time; seatrial run goes by it`)
-  const realistic = hasUpdates(topology) ? REALISTIC_UPDATES : REALISTIC
-  const paced = own ? pacedFor(own, realistic) : realistic
-  const tuning = hasFleet(topology) ? fleetTimes(paced) : paced
-  return { topology, limits, policies, tuning: { ...tuning, ...(boot !== undefined && { bootMs: boot }) } }
+  return { topology, limits, policies, tuning }
 }
 
 /** As `seatrial init` writes it. */
