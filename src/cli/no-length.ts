@@ -1,9 +1,8 @@
 // A reboot window of no length. locksmithd waits for its start and does not look at it again; the reference looks again when it has
 // the lock, and by then it is over.
 
-import { parseGoDuration } from '../locksmith/go-duration.ts'
 import { type MachineSpec, strategyOf } from '../machine/topology.ts'
-import { timesOf } from '../machine/window-times.ts'
+import { isOfNoLength, timesOf } from '../machine/window-times.ts'
 
 /** What comes of such windows, a line for each group. None: no machine goes by one. */
 export function windowsOfNoLength(machines: readonly MachineSpec[]): readonly string[] {
@@ -11,7 +10,7 @@ export function windowsOfNoLength(machines: readonly MachineSpec[]): readonly st
   for (const spec of machines) {
     const { id, group, window, strategy } = spec
     if (window === undefined || strategy === 'off' || told.has(group)) continue
-    const none = timesOf(window).find(({ length }) => parseGoDuration(length) === 0)
+    const none = timesOf(window).find(isOfNoLength)
     if (none === undefined) continue
     const outcome =
       strategyOf(spec) === 'reboot'

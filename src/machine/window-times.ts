@@ -1,5 +1,6 @@
 // The windows of a machine as people say them: several days at the same time are one. `Mon-Fri 04:00 1h; Sat 22:30 90m`
 
+import { parseGoDuration } from '../locksmith/go-duration.ts'
 import type { WindowSpec } from './topology.ts'
 
 const DAYS = ['Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday', 'Sunday']
@@ -70,3 +71,5 @@ export const timesText = (window: WindowSpec): string =>
   timesOf(window)
     .map(({ days, time, length }) => [...(days.length > 0 ? [days.join(',')] : []), time, length].join(' '))
     .join('; ')
+
+export const isOfNoLength = ({ length }: Times): boolean => parseGoDuration(length) === 0

@@ -1,9 +1,8 @@
 // The machines that a rollout never gets to, however long it is given: the cluster's settings say so, and no simulation has to.
 
 import type { MachineId } from '../history/event.ts'
-import { parseGoDuration } from '../locksmith/go-duration.ts'
 import { hasUpdates, type MachineSpec, strategyOf } from '../machine/topology.ts'
-import { timesOf } from '../machine/window-times.ts'
+import { isOfNoLength, timesOf } from '../machine/window-times.ts'
 import { type Planned, policiesOf } from './rollout.ts'
 
 /** `after`: it comes after a machine that is left out. */
@@ -20,7 +19,7 @@ export function leftOutOf(planned: Planned, max?: number): LeftOut {
     const { spare, strategy, channel, group, window } = machine
     if (spare) return ['spare']
     const takesLock = ['etcd-lock', 'fleetlock'].includes(strategyOf(machine))
-    const hasNoLength = window !== undefined && timesOf(window).every(({ length }) => parseGoDuration(length) === 0)
+    const hasNoLength = window !== undefined && timesOf(window).every(isOfNoLength)
     const holds: readonly (readonly [Reason, boolean])[] = [
       ['strategy off', strategy === 'off'],
       ['no channel', isOfRelease && channel === undefined],
