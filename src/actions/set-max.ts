@@ -28,7 +28,7 @@ export const setMaxAction: Action<SetMax> = {
     membersOf(topology).length === 0
       ? undefined
       : fc.constantFrom(...sparing(topology)).chain((group) => {
-          const most = spare(topology, group)
+          const most = mostDrawn(topology, group)
           return fc.record({
             do: fc.constant('set-max' as const),
             group: fc.constant(group),
@@ -48,18 +48,24 @@ export const setMaxAction: Action<SetMax> = {
 /** The groups that can spare more than one machine; if there are none, all. */
 export function sparing(topology: Topology): readonly string[] {
   const groups = groupsOf(topology)
-  const large = groups.filter((group) => spare(topology, group) > 1)
+  const large = groups.filter((group) => mostDrawn(topology, group) > 1)
   return large.length > 0 ? large : groups
 }
+
+/** The highest limit that is drawn. Where members of etcd are in several groups their slots add up, and those of the others are not known here. */
+export function mostDrawn(topology: Topology, group: string): number {
+  const ofMembers = groupsOfMembers(topology)
+  return ofMembers.has(group) && ofMembers.size > 1 ? 1 : spare(topology, group)
+}
+
+export const groupsOfMembers = ({ machines }: Topology): ReadonlySet<string> =>
+  new Set(machines.flatMap(({ roles, group }) => (roles.includes('etcd') ? [group] : [])))
 
 /** How many machines of the group may reboot at once: never all, and never so many that etcd has no majority; at least 1. */
 export function spare(topology: Topology, group: string): number {
   const { machines } = topology
   const size = machines.filter((machine) => machine.group === group).length
   const members = membersOf(topology).length
-  const ofMembers = new Set(machines.flatMap((machine) => (machine.roles.includes('etcd') ? [machine.group] : [])))
-  // the slots of several groups add up, and how many the others have is not known here
-  if (ofMembers.has(group) && ofMembers.size > 1) return 1
-  const most = ofMembers.has(group) ? Math.min(size - 1, members - majorityOf(members)) : size - 1
+  const most = groupsOfMembers(topology).has(group) ? Math.min(size - 1, members - majorityOf(members)) : size - 1
   return Math.max(1, most)
 }

@@ -1,6 +1,6 @@
 // What minimising asks of a hunt: whether a schedule still shows the bug of a find, and which one shows it first.
 
-import { spare } from '../actions/set-max.ts'
+import { groupsOfMembers, spare } from '../actions/set-max.ts'
 import { conflictBetween } from '../fleet/x-fleet/conflicts.ts'
 import { causeOf } from '../invariants/fingerprint.ts'
 import { replicasAvailable } from '../invariants/fleet/replicas-available.ts'
@@ -141,8 +141,7 @@ const allowsTooMany = ({ steps, topology }: Schedule): boolean =>
   steps.some((step) => step.do === 'set-max' && step.max > spare(topology, step.group))
 
 /** Whether members of the store reboot under different locks, and so at once. */
-const hasMembersApart = ({ topology }: Schedule): boolean =>
-  new Set(topology.machines.flatMap(({ roles, group }) => (roles.includes('etcd') ? [group] : []))).size > 1
+const hasMembersApart = ({ topology }: Schedule): boolean => groupsOfMembers(topology).size > 1
 
 const UNSOUND = [allowsTooMany, hasMembersApart]
 

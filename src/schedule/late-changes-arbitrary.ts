@@ -4,7 +4,7 @@
 // turns-arbitrary.ts they follow from the schedule's own seed, and take no draw from all the rest.
 
 import { reboots } from '../actions/ask-reboot.ts'
-import { spare, sparing } from '../actions/set-max.ts'
+import { mostDrawn, sparing } from '../actions/set-max.ts'
 import { hasFleet, membersOf } from '../machine/topology.ts'
 import { afterBadRelease } from './bad-release-arbitrary.ts'
 import { below, inTurn, oneOf, scattered } from './chance.ts'
@@ -159,7 +159,7 @@ function joined({ topology, tuning, steps }: Schedule, chance: number): readonly
 /** Two machines of a group reboot at once, and an operator lowers the limit to one. Then a third one is asked to. */
 function lowered({ topology, tuning }: Schedule, chance: number): readonly Step[] {
   const [group] = sparing(topology)
-  if (group === undefined || membersOf(topology).length === 0 || spare(topology, group) < 2) return []
+  if (group === undefined || membersOf(topology).length === 0 || mostDrawn(topology, group) < 2) return []
   const rebootable = reboots(topology)
   const able = topology.machines.filter(
     ({ id, strategy, ...machine }) =>
