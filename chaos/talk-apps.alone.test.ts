@@ -11,7 +11,7 @@ import { reference } from '../src/machine/reference.ts'
 import { dockerWorld } from '../src/worlds/docker/docker-world.ts'
 import { isAsked, talk } from '../properties/scenarios.ts'
 import { AppClient, longestGap, outagesIn, type Round, type Site } from './app-client.ts'
-import { hasExpectedVerdict } from './as-expected.ts'
+import { hasExpectedVerdict, patiently } from './as-expected.ts'
 
 /** A client that does not look for longer than this, in milliseconds, may overlook something. */
 const LOOKS_WITHIN_MS = 500
@@ -39,7 +39,7 @@ describe.each(talk.filter(isAsked))('scenario $name in containers', (schedule) =
     const onEvent = (event: Event): void => {
       if (event.kind === 'phase' && event.phase === 'judge') judgedAt = Date.now()
     }
-    const tried = await runTrial(world, schedule, reference, { onEvent })
+    const tried = await runTrial(world, patiently(schedule), reference, { onEvent })
     const asked = await client.stop()
 
     hasExpectedVerdict(tried)
