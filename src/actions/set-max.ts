@@ -3,7 +3,7 @@
 import fc from 'fast-check'
 import { z } from 'zod'
 import { setMax } from '../locksmith/lock.ts'
-import { groupsOf, majorityOf, membersOf, type Topology } from '../machine/topology.ts'
+import { groupsOf, groupsOfMembers, majorityOf, membersOf, type Topology } from '../machine/topology.ts'
 import type { Action } from './action.ts'
 import { insist } from './operator.ts'
 
@@ -57,9 +57,6 @@ export function mostDrawn(topology: Topology, group: string): number {
   const ofMembers = groupsOfMembers(topology)
   return ofMembers.has(group) && ofMembers.size > 1 ? 1 : spare(topology, group)
 }
-
-export const groupsOfMembers = ({ machines }: Topology): ReadonlySet<string> =>
-  new Set(machines.flatMap(({ roles, group }) => (roles.includes('etcd') ? [group] : [])))
 
 /** How many machines of the group may reboot at once: never all, and never so many that etcd has no majority; at least 1. */
 export function spare(topology: Topology, group: string): number {

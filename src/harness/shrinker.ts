@@ -1,12 +1,13 @@
 // What minimising asks of a hunt: whether a schedule still shows the bug of a find, and which one shows it first.
 
-import { groupsOfMembers, spare } from '../actions/set-max.ts'
+import { spare } from '../actions/set-max.ts'
 import { conflictBetween } from '../fleet/x-fleet/conflicts.ts'
 import { causeOf } from '../invariants/fingerprint.ts'
 import { replicasAvailable } from '../invariants/fleet/replicas-available.ts'
 import { etcdQuorum } from '../invariants/locks/etcd-quorum.ts'
 import type { Platform } from '../machine/platform.ts'
 import { reference } from '../machine/reference.ts'
+import { groupsOfMembers } from '../machine/topology.ts'
 import type { ScheduleOptions } from '../schedule/arbitrary.ts'
 import { keepsLimits, setsOneOf } from '../schedule/own-policy.ts'
 import type { Schedule } from '../schedule/schedule.ts'

@@ -120,3 +120,7 @@ export const majorityOf = (members: number): number => Math.floor(members / 2) +
 /** Does any machine ask a FleetLock server? Then there is one. */
 export const hasFleetLock = ({ machines }: Topology): boolean =>
   machines.some(({ strategy }) => strategy === 'fleetlock')
+
+/** The reboot groups in which there are members of etcd. */
+export const groupsOfMembers = ({ machines }: Topology): ReadonlySet<string> =>
+  new Set(machines.flatMap(({ roles, group }) => (roles.includes('etcd') ? [group] : [])))

@@ -1,7 +1,7 @@
 // The machines that a rollout never gets to, however long it is given: the cluster's settings say so, and no simulation has to.
 
 import type { MachineId } from '../history/event.ts'
-import { hasUpdates, type MachineSpec, strategyOf } from '../machine/topology.ts'
+import { hasUpdates, type MachineSpec, strategyOf, type Topology } from '../machine/topology.ts'
 import { isOfNoLength, timesOf } from '../machine/window-times.ts'
 import { type Planned, policiesOf } from './rollout.ts'
 
@@ -32,8 +32,16 @@ export function leftOutOf(planned: Planned, max?: number): LeftOut {
   const all = new Map(
     topology.machines.map((machine) => [machine.id, ownReasons(machine)] as const).filter(([, why]) => why.length > 0),
   )
-  // what is added to a map on the way has its turn too
-  for (const earlier of all.keys())
-    for (const { id, after } of topology.machines) if (!all.has(id) && after?.includes(earlier)) all.set(id, ['after'])
+  for (const id of comingAfter(topology, [...all.keys()])) all.set(id, ['after'])
+  return all
+}
+
+/** The other machines that come after one of these, however many lie between. */
+export function comingAfter({ machines }: Topology, first: readonly MachineId[]): ReadonlySet<MachineId> {
+  const all = new Set(first)
+  // what is added to a set on the way has its turn too
+  for (const earlier of all)
+    for (const { id, after } of machines) if (!all.has(id) && after?.includes(earlier)) all.add(id)
+  for (const id of first) all.delete(id)
   return all
 }

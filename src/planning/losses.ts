@@ -1,10 +1,10 @@
 // What comes of a machine that never comes back.
 
 import type { MachineId } from '../history/event.ts'
-import { machineOf, majorityOf, membersOf, type Topology } from '../machine/topology.ts'
+import { machineOf, majorityOf, membersOf } from '../machine/topology.ts'
 import { unlockCommand } from '../machine/unlock-command.ts'
 import type { Rollout } from './arrivals.ts'
-import { leftOutOf } from './left-out.ts'
+import { comingAfter, leftOutOf } from './left-out.ts'
 import type { Planned } from './rollout.ts'
 
 /** The first machine of a group that reboots never comes back. */
@@ -65,14 +65,4 @@ export function lossOf(planned: Planned, rollout: Rollout, group: string, machin
     ...(stops && { stops }),
     remedy,
   }
-}
-
-/** The other machines that come after one of these, however many lie between. */
-function comingAfter({ machines }: Topology, first: readonly MachineId[]): ReadonlySet<MachineId> {
-  const all = new Set(first)
-  // what is added to a set on the way has its turn too
-  for (const earlier of all)
-    for (const { id, after } of machines) if (!all.has(id) && after?.includes(earlier)) all.add(id)
-  for (const id of first) all.delete(id)
-  return all
 }

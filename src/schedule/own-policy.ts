@@ -2,7 +2,7 @@
 // where the policy rests on those: that it is unsafe without them is no find.
 
 import type { SetPolicy } from '../actions/set-policy.ts'
-import { type MachineSpec, machineOf, strategyOf, type Topology } from '../machine/topology.ts'
+import { groupsOfMembers, type MachineSpec, machineOf, strategyOf, type Topology } from '../machine/topology.ts'
 import type { Operation, Schedule, Step } from './schedule.ts'
 
 export function withItsPolicy(schedule: Schedule): Schedule {
@@ -54,9 +54,9 @@ export function undoesPolicy(step: Operation, topology: Topology): boolean {
 }
 
 /** Whether machines may reboot at any time: the members of etcd share one lock, and nobody who has a lock to share passes it by. */
-function locksSuffice({ machines }: Topology): boolean {
+function locksSuffice(topology: Topology): boolean {
+  const { machines } = topology
   const groups = Map.groupBy(machines, ({ group }) => group)
   const passesBy = (spec: MachineSpec): boolean => strategyOf(spec) === 'reboot' && groups.get(spec.group)?.length !== 1
-  const locksOfMembers = new Set(machines.flatMap(({ roles, group }) => (roles.includes('etcd') ? [group] : [])))
-  return locksOfMembers.size <= 1 && !machines.some(passesBy)
+  return groupsOfMembers(topology).size <= 1 && !machines.some(passesBy)
 }
