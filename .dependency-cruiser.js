@@ -15,6 +15,7 @@ const rooms = [
     node: ['^src/runtime/live\\.ts$'],
     why: 'the runners carry every other room: they know no word of the domain',
   },
+  { room: 'v8', code: [], npm: [], node: ['.'], why: 'commands, tests and benchmarks run trials with the same flags' },
   { room: 'history', code: ['runtime'], npm: ['zod'], why: 'a stored history must be readable without the rest' },
   { room: 'store', code: ['runtime'], npm: [], why: 'the store is a contract; real clients live in worlds/docker' },
   ...['updates', 'locksmith', 'fleet'].map((room) => ({

@@ -1,8 +1,8 @@
 // `npm run bench`: how fast the simulation and the containers are on this machine, as medians. Never a test: figures
 // belong to a machine. Docker is measured where an engine answers.
 
-import { setFlagsFromString } from 'node:v8'
 import { Bench } from 'tinybench'
+import { tuneForTrials } from '../src/v8/flags.ts'
 import { simRows } from './sim.ts'
 import { dockerRows } from './docker.ts'
 import { fleetIdleRows } from './fleet-idle.ts'
@@ -16,7 +16,7 @@ import { rolloutRows } from './rollout.ts'
 import type { Row } from './row.ts'
 import { startRows } from './start.ts'
 
-setFlagsFromString('--no-allocation-site-pretenuring') // as the commands do: src/cli/heap.ts
+tuneForTrials()
 
 const rows: Row[] = []
 const simulated = [

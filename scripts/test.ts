@@ -10,6 +10,7 @@
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
+import { FLAGS_FOR_TRIALS } from '../src/v8/flags.ts'
 import { probeEngine } from '../src/worlds/docker/engine/find-engine.ts'
 import { raisePriority } from '../src/worlds/docker/trial/cpu-priority.ts'
 import { runChild } from './run-child.ts'
@@ -23,8 +24,11 @@ const given = process.argv.slice(2)
 const forJest = given.filter((argument) => argument !== SET_UP)
 const NONE: Tally = { passed: 0, failed: 0, skipped: 0 }
 
-/** Trials end before they are collected as old, as in the commands (src/cli/heap.ts). That saves a tenth of the time. */
-const FOR_HUNTS = ['--no-allocation-site-pretenuring', '--min-semi-space-size=64']
+/** Each test file has its modules anew, and so warms up as a short hunt does. */
+const FOR_ALL = ['--experimental-vm-modules', '--disable-warning=ExperimentalWarning', ...FLAGS_FOR_TRIALS]
+
+/** Room for trials to end before they are collected as old. */
+const FOR_HUNTS = ['--min-semi-space-size=64']
 
 /** A signal ends what runs (see run-child.ts), and nothing is begun after it. */
 let isStopped = false
@@ -39,7 +43,7 @@ async function runJest(args: readonly string[], aside = false): Promise<Tally> {
   const folder = mkdtempSync(join(tmpdir(), 'seatrial-tally-'))
   try {
     const file = join(folder, 'tally.json')
-    const flags = ['--experimental-vm-modules', '--disable-warning=ExperimentalWarning', ...(aside ? FOR_HUNTS : [])]
+    const flags = [...FOR_ALL, ...(aside ? FOR_HUNTS : [])]
     // a flag that takes no list comes last, or the list would swallow the caller's first pattern
     const ours = ['--reporters=default', `--reporters=${join(root, 'scripts/tally-reporter.ts')}`, '--passWithNoTests']
     const { code, output } = await runChild(process.execPath, [...flags, jest, ...args, ...ours, ...forJest], {

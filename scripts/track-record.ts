@@ -5,15 +5,15 @@
 //   npm run track-record -- --minima      in how many schedules the finds of a bug end: see minima.ts
 //   npm run track-record -- --mutants     what became of the small mistakes that `npm run mutants` drew last
 //   npm run track-record -- --containers  which finds break the same promise in containers (needs Docker)
-import { setFlagsFromString } from 'node:v8'
 import { seededBugs } from '../platforms/seeded-bugs/index.ts'
+import { tuneForTrials } from '../src/v8/flags.ts'
 import { playedInContainers } from './track-record/containers.ts'
 import { measuredFinds } from './track-record/finds.ts'
 import { measuredMinima } from './track-record/minima.ts'
 import { drawnMutants } from './track-record/mutants.ts'
 import { writeSection } from './track-record/page.ts'
 
-setFlagsFromString('--no-allocation-site-pretenuring') // as `seatrial hunt` does
+tuneForTrials()
 
 if (process.argv.includes('--containers')) writeSection(await playedInContainers())
 else if (process.argv.includes('--minima')) writeSection(measuredMinima(seededBugs))

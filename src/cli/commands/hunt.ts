@@ -10,7 +10,6 @@ import { printableLine } from '../../reporting/printable.ts'
 import { type ContainerFlags, refuseWithoutCompose } from '../containers/flags.ts'
 import { misspeltApps } from '../doubts.ts'
 import { EXIT, exitOf, type ExitCode, UsageError } from '../exit.ts'
-import { keepTrialsYoung } from '../heap.ts'
 import { readAround, wordsOf } from '../hunting/around.ts'
 import { HuntThreads, MOST_RUNS } from '../hunting/drive.ts'
 import { huntedOf } from '../hunting/hunted.ts'
@@ -21,6 +20,7 @@ import type { HuntJob } from '../hunting/thread.ts'
 import { kindsNamed } from '../hunting/without.ts'
 import { writeHunt } from '../hunt-directory.ts'
 import { noSuchPromise } from '../../harness/own/promises.ts'
+import { tuneForTrials } from '../../v8/flags.ts'
 import { ownPromises } from '../own-promises.ts'
 import { openDirectory } from '../run-directory.ts'
 import { show, showFiles } from '../show.ts'
@@ -74,7 +74,7 @@ export interface HuntCommandOptions extends ContainerFlags {
 export async function huntCommand(options: HuntCommandOptions, command?: Command): Promise<ExitCode> {
   if (options.compose) return (await import('./hunt-containers.ts')).huntContainersCommand(options, command)
   refuseWithoutCompose(options)
-  keepTrialsYoung()
+  tuneForTrials()
   const { invariant, queue } = options
   const isTyped = (name: string): boolean => command?.getOptionValueSource(name) === 'cli'
   if ((options.join || isTyped('campaign')) && queue === undefined) {

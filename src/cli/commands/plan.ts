@@ -15,8 +15,8 @@ import { wordsOf } from '../../schedule/kinds.ts'
 import { pacedFor } from '../../schedule/own-times.ts'
 import { channelSlips } from '../../schedule/slips.ts'
 import { CHANNEL_ORDER } from '../../updates/rollout/catalogue.ts'
+import { tuneForTrials } from '../../v8/flags.ts'
 import { EXIT, type ExitCode, UsageError } from '../exit.ts'
-import { keepTrialsYoung } from '../heap.ts'
 import { Interrupt } from '../interrupt.ts'
 import { printPlan } from '../plan-words.ts'
 import { progress } from '../progress.ts'
@@ -81,7 +81,7 @@ export const planOptions = (command: Command): Command =>
 export async function planCommand(given: string | undefined, options: PlanOptions): Promise<ExitCode> {
   if (options.rollouts === 0) throw new UsageError('--rollouts: expected 1 or more')
   const setting = await settingOf(given, options)
-  keepTrialsYoung()
+  tuneForTrials()
   using interrupt = new Interrupt()
   const plans: Plan[] = []
   const line = progress('simulating rollouts', options.json === true)

@@ -17,7 +17,7 @@ import { judgeAgain } from '../judge-again.ts'
 import { reportCommand } from './report.ts'
 
 // V8's flags are the whole process's, and code that was compiled for other tests would be refused after a change.
-jest.unstable_mockModule('../heap.ts', () => ({ keepTrialsYoung: () => undefined }))
+jest.unstable_mockModule('../../v8/flags.ts', () => ({ tuneForTrials: () => undefined }))
 const { replayCommand } = await import('./replay.ts')
 const { runCommand } = await import('./run.ts')
 

@@ -6,12 +6,12 @@ import { printableLine } from '../../reporting/printable.ts'
 import type { RunResult } from '../../reporting/result.ts'
 import type { Schedule } from '../../schedule/schedule.ts'
 import { withUnits } from '../../schedule/with-units.ts'
+import { tuneForTrials } from '../../v8/flags.ts'
 import { PlatformUnfit } from '../../worlds/platform-unfit.ts'
 import { type ContainerFlags, refuseWithoutCompose } from '../containers/flags.ts'
 import { doubtsAbout } from '../doubts.ts'
 import { type ExitCode, UsageError } from '../exit.ts'
 import { readSchedule } from '../files.ts'
-import { keepTrialsYoung } from '../heap.ts'
 import { Interrupt } from '../interrupt.ts'
 import { ownPromises } from '../own-promises.ts'
 import { loadPlatform } from '../platforms.ts'
@@ -79,7 +79,7 @@ export async function runSchedule(
   find: Pick<RunResult, 'origin'> = {},
 ): Promise<RecordedRun> {
   const { world, platform: platformPath, out } = options
-  keepTrialsYoung()
+  tuneForTrials()
   const platform = await loadPlatform(platformPath)
   using interrupt = new Interrupt()
   const line = progress(`running ${called} in ${world}`, options.json === true)

@@ -4,8 +4,8 @@
 import { existsSync } from 'node:fs'
 import { relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { tuneForTrials } from '../../v8/flags.ts'
 import { EXIT, type ExitCode } from '../exit.ts'
-import { keepTrialsYoung } from '../heap.ts'
 import { paint, print } from '../terminal.ts'
 import { huntOnce } from './hunt.ts'
 
@@ -18,7 +18,7 @@ const FIND_WITHIN_MS = 60_000
 const SEEDED = 'platforms/seeded-bugs/unlock-by-stranger.ts'
 
 export async function startCommand(options: { readonly seed?: number; readonly seconds: number }): Promise<ExitCode> {
-  keepTrialsYoung()
+  tuneForTrials()
   const seed = options.seed ?? SEED
   const budget = { seed, maxMs: options.seconds * 1000, pace: 'mixed' } as const
 
