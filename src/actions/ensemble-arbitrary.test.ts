@@ -38,7 +38,7 @@ test('what few units of the list have comes about: two peers, a global peer, two
 test.each(HABITS.map((write, index) => [index, write] as const))(
   'habit %i changes files, and not what they ask for',
   (_, write) => {
-    const units = [...drawn.flat(), ...everyUnit({ machines: [] })]
+    const units = [...drawn.flat(), ...everyUnit([])]
     const changed = units.filter(({ name, text }) => write(text, name) !== text)
     expect(changed).not.toEqual([])
     for (const { name, text } of changed) {

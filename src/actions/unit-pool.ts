@@ -5,7 +5,9 @@ import { tiesOf } from '../fleet/manager/read/ties.ts'
 import { requirementsOf } from '../fleet/x-fleet/index.ts'
 import { nameInfo } from '../fleet/unit-file/names.ts'
 import { parseTypedUnitFile } from '../fleet/unit-file/typed.ts'
+import type { MachineId } from '../history/event.ts'
 import { fleetOf, type Topology } from '../machine/topology.ts'
+import { remembered } from '../runtime/remembered.ts'
 import { ensemble } from './ensemble-arbitrary.ts'
 import {
   changedUnit,
@@ -43,19 +45,25 @@ export interface Units {
   readonly metadata: ReadonlyMap<string, readonly string[]>
 }
 
+/** A pool is made by reading all of its files, and the clusters of a hunt have few different sets of machines that run units. */
+function pooled(poolFor: (fleet: readonly MachineId[]) => UnitPool): Units['in'] {
+  const pools = remembered((ids) => poolFor(JSON.parse(ids) as MachineId[]))
+  return (topology) => pools(JSON.stringify(fleetOf(topology)))
+}
+
 export const SAMPLE_UNITS: Units = {
-  in(topology) {
-    const groups = groupsAmong(everyUnit(topology))
+  in: pooled((fleet) => {
+    const groups = groupsAmong(everyUnit(fleet))
     return {
-      unit: drawnUnit(topology),
-      changed: changedUnit(topology),
+      unit: drawnUnit(fleet),
+      changed: changedUnit(fleet),
       conflicting: conflictingUnits,
       ...groups,
       ...(groups.needing && { needing: keptWaiting(groups.needing) }),
-      ...(fleetOf(topology).length > 0 && { ensemble: ensemble(fleetOf(topology)) }),
+      ...(fleet.length > 0 && { ensemble: ensemble(fleet) }),
       everywhere: GLOBAL_UNIT,
     }
-  },
+  }),
   metadata: new Map(),
 }
 
@@ -74,7 +82,7 @@ export function ownUnits(files: readonly DrawnUnit[]): Units {
       metadata.set(key, [...new Set([...(metadata.get(key) ?? []), ...values])])
     }
   }
-  return { in: (topology) => poolOf(instancesOf(files, fleetOf(topology).length + 1)), metadata }
+  return { in: pooled((fleet) => poolOf(instancesOf(files, fleet.length + 1))), metadata }
 }
 
 function poolOf(units: readonly DrawnUnit[]): UnitPool {

@@ -2,6 +2,7 @@
 // that collide with others, units that no machine can take, as many instances as there are machines and one more.
 
 import fc from 'fast-check'
+import type { MachineId } from '../history/event.ts'
 import { fleetOf, type Topology } from '../machine/topology.ts'
 import { WAYS_TO_WRITE } from './as-written.ts'
 import { ENSEMBLE_NAMES, WORKS_AND_ENDS } from './ensemble-arbitrary.ts'
@@ -76,11 +77,13 @@ const DB = stopsSlowly(runs('db.service')) // databases do
 const SHY = runs('shy.service', 'Conflicts=db.service sidekick.service')
 const HEIR = runs('heir.service', 'Replaces=db.service', 'MachineMetadata=zone=a')
 
+/** The machines that run units: which units are drawn depends on nothing else of a cluster. */
+type Fleet = readonly MachineId[]
+
 /** By name, so that two steps that name one unit mean the same file, or now and then another version of it. */
-function unitsFor(topology: Topology): readonly DrawnUnit[] {
-  const machines = fleetOf(topology).length
+function unitsFor(fleet: Fleet): readonly DrawnUnit[] {
   return [
-    ...Array.from({ length: machines + 1 }, (_, index) => app(index + 1)),
+    ...Array.from({ length: fleet.length + 1 }, (_, index) => app(index + 1)),
     { ...app(1), name: 'my-app@.service' }, // which is itself no unit that could run
     DB,
     runs('sidekick.service', 'MachineOf=db.service'),
@@ -112,25 +115,22 @@ const OTHERWISE: readonly ((unit: DrawnUnit) => DrawnUnit)[] = [
   }),
 ]
 
-export const everyUnit = (topology: Topology): readonly DrawnUnit[] => [
-  ...unitsFor(topology),
-  ...usualUnits(fleetOf(topology)),
-]
+export const everyUnit = (fleet: Fleet): readonly DrawnUnit[] => [...unitsFor(fleet), ...usualUnits(fleet)]
 
 /**
  * Of these names nobody may expect that they run: they get into each other's way, fail on purpose, or are started a moment before
  * they are destroyed.
  */
 export const drawnNames = (topology: Topology): ReadonlySet<string> =>
-  new Set([...everyUnit(topology).map(({ name }) => name), ...ENSEMBLE_NAMES])
+  new Set([...everyUnit(fleetOf(topology)).map(({ name }) => name), ...ENSEMBLE_NAMES])
 
-export function drawnUnit(topology: Topology): fc.Arbitrary<DrawnUnit> {
-  const units = unitsFor(topology)
+export function drawnUnit(fleet: Fleet): fc.Arbitrary<DrawnUnit> {
+  const units = unitsFor(fleet)
   const apps = units.filter(({ name }) => /^my-app@\d/.test(name))
   const common = fc.oneof(
     { weight: 2, arbitrary: fc.constantFrom(...apps) },
     { weight: 3, arbitrary: fc.constantFrom(...units) },
-    { weight: 1, arbitrary: fc.constantFrom(...usualUnits(fleetOf(topology))) },
+    { weight: 1, arbitrary: fc.constantFrom(...usualUnits(fleet)) },
   )
   return fc.oneof(
     { weight: 5, arbitrary: common },
@@ -146,10 +146,10 @@ const changed = (units: fc.Arbitrary<DrawnUnit>): fc.Arbitrary<readonly [DrawnUn
   fc.tuple(units, fc.constantFrom(...OTHERWISE)).map(([unit, change]) => [unit, change(unit)])
 
 /** A unit, and another file of the same name. No engine sees to a global one: each agent has to notice by itself. */
-export const changedUnit = (topology: Topology): fc.Arbitrary<readonly [DrawnUnit, DrawnUnit]> =>
+export const changedUnit = (fleet: Fleet): fc.Arbitrary<readonly [DrawnUnit, DrawnUnit]> =>
   changed(
     fc.oneof(
-      { weight: 4, arbitrary: fc.constantFrom(...unitsFor(topology)) },
+      { weight: 4, arbitrary: fc.constantFrom(...unitsFor(fleet)) },
       { weight: 1, arbitrary: fc.constant(GLOBAL_UNIT) },
     ),
   )

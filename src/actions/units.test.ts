@@ -4,6 +4,7 @@ import { describe, expect, test } from '@jest/globals'
 import fc from 'fast-check'
 import { runTrialNow } from '../harness/trial.ts'
 import type { EventOf } from '../history/event.ts'
+import { fleetOf } from '../machine/topology.ts'
 import { reference } from '../machine/reference.ts'
 import { QUICK } from '../machine/tuning.ts'
 import { cluster } from '../schedule/arbitrary.ts'
@@ -140,7 +141,7 @@ describe('operators of units', () => {
 })
 
 test('drawn units have a file that fleet takes, now and then another one of the same name', () => {
-  const drawn = fc.sample(drawnUnit(schedule([]).topology), { seed: 1, numRuns: 400 })
+  const drawn = fc.sample(drawnUnit(fleetOf(schedule([]).topology)), { seed: 1, numRuns: 400 })
   const texts = new Map<string, Set<string>>()
   for (const { name, text } of drawn) texts.set(name, (texts.get(name) ?? new Set()).add(text))
   expect([...texts.keys()].filter((name) => /^my-app@\d/.test(name))).toHaveLength(4)
