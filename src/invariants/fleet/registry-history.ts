@@ -5,7 +5,7 @@ import type { Snapshot } from '../../fleet/snapshot.ts'
 import type { Unit } from '../../fleet/unit.ts'
 import type { MachineId } from '../../history/event.ts'
 import { machineOf, registeredAs, type Topology } from '../../machine/topology.ts'
-import { isCalm } from '../history/calm.ts'
+import { disturbedSince, isCalm } from '../history/calm.ts'
 import { memoised } from '../history/memo.ts'
 import { type RegistryVersion, RegistryVersions } from './registry-version.ts'
 import { VersionedRegistry } from './versioned-registry.ts'
@@ -62,8 +62,15 @@ export const behindMs = ({ tuning }: View): number => 1000 * (tuning.fleet?.ttlS
  */
 export function heardSince(view: View, at: number): number {
   const stormAt = view.phases.get('storm')?.at ?? Infinity
+  const stepMs = behindMs(view)
   let from = at
-  while (from > stormAt && !isCalm(view, Math.max(stormAt + 1, from - behindMs(view)), from)) from -= behindMs(view)
+  while (from > stormAt) {
+    const before = Math.max(stormAt + 1, from - stepMs)
+    if (isCalm(view, before, from)) break
+    // a disturbance may have lasted for hours: all steps within it are taken at once
+    const began = Math.max(stormAt, disturbedSince(view, before, from))
+    from -= stepMs * Math.max(1, Math.floor((from - began) / stepMs))
+  }
   return from - 2 * view.tuning.callTimeoutMs
 }
 
