@@ -5,7 +5,8 @@ import { type Program, receive, spawn } from '../runtime/operation.ts'
 import { type Incoming, type Json, respond, serve } from '../runtime/wire.ts'
 import type { Request } from '../updates/omaha/messages.ts'
 import type { OmahaServiceConfig } from '../updates/server/omaha-service.ts'
-import type { UpdateService } from '../updates/server/service.ts'
+import { openUpdateService, type UpdateService } from '../updates/server/service.ts'
+import type { Platform } from './platform.ts'
 import { UPDATES_HOST } from './topology.ts'
 
 /** CoreOS's application, which Flatcar kept. */
@@ -22,13 +23,33 @@ export const OMAHA_SERVICE = 'omaha'
 export const ADMIN_SERVICE = 'admin'
 
 /** @param startsAt what the calendar showed when the run began, Unix time in milliseconds */
-export const updateServerConfig = (startsAt: number): OmahaServiceConfig => ({
+const updateServerConfig = (startsAt: number): OmahaServiceConfig => ({
   appId: APP_ID,
   codebase: CODEBASE,
   name: 'seatrial',
   startsAt,
   payloadBackoff: true, // so that trials meet it: its times are short here
 })
+
+/** The `updaterVersion` in the request by which a world looks whether the server answers. */
+export const PROBE = 'probe'
+
+/**
+ * The update server of a trial. The probe takes the machines' way to it, but ours answers that: what a platform's own piece makes of a
+ * request which no machine sends must not decide a trial.
+ */
+export function serviceOnTrial(platform: Platform, startsAt: number): UpdateService {
+  const [own, ours] = [
+    platform.openUpdates(updateServerConfig(startsAt)),
+    openUpdateService(updateServerConfig(startsAt)),
+  ]
+  const isProbe = ({ updaterVersion, apps }: Request): boolean =>
+    updaterVersion === PROBE && apps.every(({ machineId }) => machineId === undefined)
+  return {
+    omaha: (request) => (isProbe(request) ? ours : own).omaha(request),
+    admin: (what, body) => own.admin(what, body),
+  }
+}
 
 /** Serves for as long as its host runs. Messages are values here; XML is for HTTP. */
 export function* updatesService(service: UpdateService): Program<void> {

@@ -3,7 +3,7 @@
 
 import type { LateWrites } from '../../machine/late-writes.ts'
 import { UPDATES_HOST } from '../../machine/topology.ts'
-import { updateServerConfig, updatesService } from '../../machine/updates.ts'
+import { serviceOnTrial, updatesService } from '../../machine/updates.ts'
 import type { Port } from '../../runtime/host.ts'
 import type { WireRequest } from '../../runtime/wire.ts'
 import type { Behaviour, DeclaredRelease, HostImpairment, Impairment, UpdatesProbe } from '../world.ts'
@@ -22,7 +22,7 @@ export class UpdateServer {
     this.#context = context
     this.#server = new SideServer(context, {
       name: UPDATES_HOST,
-      program: () => updatesService(platform.openUpdates(updateServerConfig(startsAt))),
+      program: () => updatesService(serviceOnTrial(platform, startsAt)),
       wrap: (wire) => this.#slowed(wire),
     })
   }

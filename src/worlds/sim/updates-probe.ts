@@ -1,7 +1,7 @@
 // What a client outside of all machines sees of the simulated update server.
 
 import { UPDATES_HOST } from '../../machine/topology.ts'
-import { OMAHA_SERVICE } from '../../machine/updates.ts'
+import { OMAHA_SERVICE, PROBE } from '../../machine/updates.ts'
 import type { Outcome } from '../../runtime/operation.ts'
 import type { Json } from '../../runtime/wire.ts'
 import { PROTOCOL, type Request } from '../../updates/omaha/messages.ts'
@@ -14,8 +14,8 @@ import type { SimContext } from './sim-context.ts'
 /** Of no machine: it is answered, and changes nothing. */
 const NO_APPS = {
   protocol: PROTOCOL,
-  version: 'probe',
-  updaterVersion: 'probe',
+  version: PROBE,
+  updaterVersion: PROBE,
   installSource: 'ondemandupdate',
   isMachine: true,
   apps: [],

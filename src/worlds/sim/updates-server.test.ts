@@ -13,6 +13,8 @@ import {
   probeUpdates,
   type UpdatesProbe,
 } from '../world.ts'
+import type { Platform } from '../../machine/platform.ts'
+import { reference } from '../../machine/reference.ts'
 import { CODEBASE, OMAHA_URL } from '../../machine/updates.ts'
 import { idle, machineOf, run } from './updates-fixture.ts'
 
@@ -48,6 +50,27 @@ describe('a probe of the update server', () => {
     expect([before, during, after]).toEqual([WELL, seen, WELL])
     expect([before, after].every((probe) => probe !== undefined && probe.ms <= 10)).toBe(true)
     if (how === 'slow') expect(during?.ms).toBeGreaterThanOrEqual(500)
+  })
+
+  test('is answered also where a server of one’s own takes for granted that a request names a machine', () => {
+    const platform: Platform = {
+      ...reference,
+      openUpdates(config) {
+        const { omaha, admin } = reference.openUpdates(config)
+        const strict: typeof omaha = (request) => {
+          if (request.apps[0]?.machineId === undefined) throw new Error('no machine')
+          return omaha(request)
+        }
+        return { omaha: strict, admin }
+      },
+    }
+    let saw: UpdatesProbe | undefined
+    function* conductor(): Program<void> {
+      saw = yield* probeUpdates()
+    }
+    const { events } = run(conductor(), undefined, { platform })
+    expect(events.filter(({ kind }) => kind === 'program.crashed')).toEqual([])
+    expect(saw).toEqual(WELL)
   })
 
   test('two impairments of one kind last until both are mended, and those of different kinds add up', () => {

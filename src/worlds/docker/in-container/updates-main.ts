@@ -4,7 +4,7 @@
 import type { Fact } from '../../../history/event.ts'
 import { crash } from '../../../machine/supervisor.ts'
 import { UPDATES_HOST } from '../../../machine/topology.ts'
-import { updateServerConfig } from '../../../machine/updates.ts'
+import { serviceOnTrial } from '../../../machine/updates.ts'
 import { liveRunner } from '../../../runtime/live.ts'
 import { PayloadFiles } from '../updates/payload-files.ts'
 import { openUpdates } from '../http/updates.ts'
@@ -22,11 +22,11 @@ export async function main(): Promise<void> {
   const { kernel } = liveRunner(epochMs)
   const { record } = stdoutSource(`${UPDATES_HOST}.1`, epochMs)
   const payloads = new PayloadFiles('/var/lib/payloads')
-  const { openUpdates: open } = await platformOf(platform)
+  const onTrial = await platformOf(platform)
   const common = {
     kernel,
     store: await serverStore(UPDATES_HOST, kernel, told),
-    service: open(updateServerConfig(startsAt)),
+    service: serviceOnTrial(onTrial, startsAt),
     seed,
     record: (fact: object) => record(fact as Fact), // the server records facts only: see history/event.ts
     onCrash: (error: unknown) => record(crash('answer', error)),

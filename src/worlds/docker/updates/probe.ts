@@ -1,6 +1,7 @@
 // Probes the update server on the path that machines use: with an Omaha request that needs no store, and a payload with known
 // content.
 
+import { PROBE } from '../../../machine/updates.ts'
 import { encodeRequest } from '../../../updates/omaha/encode.ts'
 import { PROTOCOL, type Request } from '../../../updates/omaha/messages.ts'
 import type { UpdatesProbe } from '../../world.ts'
@@ -18,8 +19,8 @@ const PAYLOAD_WITHIN_MS = 4_000
 /** For an application that does not exist. */
 const HELLO: Request = {
   protocol: PROTOCOL,
-  version: 'probe',
-  updaterVersion: 'probe',
+  version: PROBE,
+  updaterVersion: PROBE,
   installSource: 'scheduler',
   isMachine: true,
   apps: [{ appId: '{00000000-0000-0000-0000-000000000000}', version: '0.0.0', track: '', events: [] }],
