@@ -118,3 +118,20 @@ describe('a platform', () => {
     expect(end).toMatchObject({ code, output: expect.stringMatching(says) })
   })
 })
+
+test.each([
+  ['hunt', ['--seed', '1', '--runs', '2', '--fleet', 'never', '--updates', 'never']],
+  ['run', [path('../scenarios/talk/tripledouble.json')]],
+])('%s says so where nothing of the platform runs', (command, typed) => {
+  const options = [
+    '--platform',
+    path('../platforms/seeded-bugs/no-fence.ts'),
+    '--out',
+    join(folder, `unused-${command}`),
+  ]
+  const { stderr } = spawnSync(process.execPath, [path('../src/cli/main.ts'), command, ...typed, ...options], {
+    env: { ...process.env, NODE_OPTIONS: '' },
+    encoding: 'utf8',
+  })
+  expect(stderr).toContain('nothing of "no-fence" runs here (fleet), only the reference: no machine runs units')
+})

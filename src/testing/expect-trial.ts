@@ -5,6 +5,7 @@ import { inTurns } from '../cli/in-turns.ts'
 import { addOwnKinds } from '../harness/own/kinds.ts'
 import { checkedPieces } from '../harness/own/pieces.ts'
 import { mistakeIn } from '../harness/own/platform.ts'
+import { unusedPieces } from '../harness/own/unused-pieces.ts'
 import { guardedSim } from '../cli/subject.ts'
 import { asFind } from '../harness/as-find.ts'
 import { hunt } from '../harness/hunt.ts'
@@ -77,7 +78,7 @@ export function expectTrial(given: Platform): TrialExpectation {
     const { out, timeoutMs, faults, actions, mayWait, ...own } = checked(options, ON_ONE_SCHEDULE)
     addOwnKinds({ faults, actions })
     refuseWrongSchedule(schedule)
-    warn(refuseSlipsIn(schedule, own), at)
+    warn([...refuseSlipsIn(schedule, own), ...unusedPieces(platform, [schedule])], at)
     const time = await timeOfTest(timeoutMs)
     const tried = runTrialNow(guardedSim, schedule, platform, own)
     const isKept = tried.judgement.verdict === 'holds' || (mayWait && onlyWaits(tried.judgement))
@@ -117,6 +118,7 @@ async function huntInTime(platform: Platform, options: ToHoldOptions, at: string
   const { runs: asked, seed = 1, out, timeoutMs, faults, actions, ...drawn } = checked(options, OPTIONS)
   const runs = asked ?? Infinity
   refuseIdle(drawn, platform)
+  warn(unusedPieces(platform, [drawn]), at)
   addOwnKinds({ faults, actions })
   const time = await timeOfTest(timeoutMs)
   const { limitMs, passedMs } = time

@@ -140,3 +140,15 @@ test('an action of one’s own that was never answered ok is warned of', async (
   await trial.toHoldOn({ ...oneReboot, steps }, { actions: [refused] })
   expect(warnings).toEqual([expect.stringContaining('no step "refused" was seen to take effect in 1 schedule')])
 })
+
+describe('a platform whose only piece no machine uses', () => {
+  const unused = expectTrial({ ...reference, name: 'mine', chooseSlot: (table) => reference.chooseSlot(table) })
+
+  test.each([
+    ['a hunt', () => unused.toHold(few)],
+    ['one schedule', () => unused.toHoldOn(oneReboot)],
+  ])('is warned of by %s', async (_, tried) => {
+    await tried()
+    expect(warnings).toEqual(['nothing of "mine" runs here (chooseSlot), only the reference: no machine has a channel'])
+  })
+})

@@ -193,6 +193,7 @@ export async function huntOnce(job: HuntJob, { out, json = false, typed = job.pl
   const about = { world: 'sim', platform, platformPath: typed, called: `hunt-${platform}`, startedAt } as const
   using directory = openDirectory(out, about)
   if (!json) for (const line of heading) print(line)
+  for (const why of threads.untried) warn(`${paint.yellow('untried')}  ${printableLine(why)}`)
   const outcome = await threads.outcome
   const { ended } = threads
   const hunted = huntedOf(outcome, ended, job, { ...about, directory: out, code: threads.code })

@@ -2,6 +2,7 @@
 
 import { join } from 'node:path'
 import type { Command } from 'commander'
+import { unusedPieces } from '../../harness/own/unused-pieces.ts'
 import { printableLine } from '../../reporting/printable.ts'
 import type { RunResult } from '../../reporting/result.ts'
 import type { Schedule } from '../../schedule/schedule.ts'
@@ -81,6 +82,8 @@ export async function runSchedule(
   const { world, platform: platformPath, out } = options
   tuneForTrials()
   const platform = await loadPlatform(platformPath)
+  for (const why of unusedPieces(platform.platform, [schedule]))
+    warn(`${paint.yellow('untried')}  ${printableLine(why)}`)
   using interrupt = new Interrupt()
   const line = progress(`running ${called} in ${world}`, options.json === true)
   try {

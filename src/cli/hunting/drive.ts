@@ -13,7 +13,7 @@ import { Hand } from './hand.ts'
 import { News } from './news.ts'
 import { Progress } from './progress.ts'
 import { Shared } from './shared.ts'
-import type { HuntJob } from './thread.ts'
+import type { HuntJob, Loaded } from './thread.ts'
 import { describe } from './words.ts'
 
 /** The trials that are under way at a signal may end; what takes longer is given up. */
@@ -92,7 +92,16 @@ export class HuntThreads implements AsyncDisposable {
 
   /** A hash of the files of the platform and of one's own promises, once those are loaded. Empty: the reference, and none. */
   get code(): string {
-    return this.#hands.find(({ code }) => code !== undefined)?.code ?? ''
+    return this.#about?.code ?? ''
+  }
+
+  /** Warnings of what the hunt cannot try of the platform, once that is loaded. */
+  get untried(): readonly string[] {
+    return this.#about?.untried ?? []
+  }
+
+  get #about(): Loaded | undefined {
+    return this.#hands.find(({ about }) => about !== undefined)?.about
   }
 
   /**

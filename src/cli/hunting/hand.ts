@@ -5,7 +5,7 @@ import type { HuntTally } from '../../harness/hunt-tally.ts'
 import type { Shrunk, Timed } from '../../harness/hunter.ts'
 import type { Schedule } from '../../schedule/schedule.ts'
 import { stackOf, UsageError } from '../exit.ts'
-import type { Found, HuntMessage, ThreadData } from './thread.ts'
+import type { Found, HuntMessage, Loaded, ThreadData } from './thread.ts'
 
 const THREAD = new URL(`./thread${import.meta.url.endsWith('.ts') ? '.ts' : '.js'}`, import.meta.url)
 
@@ -40,7 +40,7 @@ export class Hand implements AsyncDisposable {
   #shrunk = Promise.withResolvers<Shrunk | Died>()
   readonly #listener: Listener
   #hasEnded = false
-  #code: string | undefined
+  #about: Loaded | undefined
   #underWay: { readonly run: number; readonly schedule: Schedule } | undefined
 
   constructor(workerData: ThreadData, listener: Listener) {
@@ -61,8 +61,8 @@ export class Hand implements AsyncDisposable {
   }
 
   /** Undefined until the platform is loaded. */
-  get code(): string | undefined {
-    return this.#code
+  get about(): Loaded | undefined {
+    return this.#about
   }
 
   /** When it has nothing more to look at. */
@@ -88,7 +88,7 @@ export class Hand implements AsyncDisposable {
   #hear(message: HuntMessage): void {
     switch (message.kind) {
       case 'loaded':
-        this.#code = message.code
+        this.#about = message
         return this.#loaded.resolve(message.platform)
       case 'trial':
         this.#underWay = message

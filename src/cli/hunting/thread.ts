@@ -15,6 +15,7 @@ import { standsStill, type Tried } from '../../harness/trial.ts'
 import { type Hit, Hunter, type HunterOptions, type Shrunk, type Timed } from '../../harness/hunter.ts'
 import { everyOne } from '../../harness/small-scope/clusters.ts'
 import type { OwnPromises } from '../../harness/judge.ts'
+import { unusedPieces } from '../../harness/own/unused-pieces.ts'
 import { causeOf } from '../../invariants/fingerprint.ts'
 import type { Schedule } from '../../schedule/schedule.ts'
 import { unitsBrought } from '../../schedule/with-units.ts'
@@ -68,8 +69,15 @@ export interface Found extends Hit {
   readonly ends: boolean
 }
 
+/** What only a thread knows of the platform, which is loaded nowhere else. */
+export interface Loaded {
+  readonly platform: string
+  readonly code: string
+  readonly untried: readonly string[]
+}
+
 export type HuntMessage =
-  | { readonly kind: 'loaded'; readonly platform: string; readonly code: string }
+  | ({ readonly kind: 'loaded' } & Loaded)
   | { readonly kind: 'trial'; readonly run: number; readonly schedule: Schedule }
   /** What the batch has shown so far. */
   | { readonly kind: 'tally'; readonly batch: number; readonly tally: HuntTally }
@@ -96,7 +104,7 @@ async function work({ job, cells }: ThreadData): Promise<void> {
     ...(await loadPlatform(path)),
     promises: await ownPromises(),
   }))
-  tell({ kind: 'loaded', platform: platform.name, code })
+  tell({ kind: 'loaded', platform: platform.name, code, untried: unusedPieces(platform, job.around ?? [job]) })
   const shared = new Shared(cells)
   let run = 0
   const units = unitFiles && ownUnits(unitFiles)

@@ -57,7 +57,7 @@ const ANSWERS: Readonly<Record<string, Shape>> = {
 }
 
 /** Of a platform without a fleet, which shows only where a machine runs units. The daemon opens its cache first. */
-const NO_FLEET: Platform['fleet'] = {
+export const NO_FLEET: Platform['fleet'] = {
   ...reference.fleet,
   openCache: () => {
     const error = new TypeError(
