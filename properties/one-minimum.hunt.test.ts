@@ -10,7 +10,7 @@ import type { Step } from '../src/schedule/schedule.ts'
 import { simWorld } from '../src/worlds/sim/sim-world.ts'
 import { huntFor, huntToTheEnd } from './hunts.ts'
 
-// The last needs four steps: no plain story shows it.
+// The last needs three steps: no plain story shows it.
 test.each(['cas-left-out', 'released-at-start', 'waits-ever-longer'])(
   'what three seeds find of %s ends in one schedule, byte for byte',
   (name) => {

@@ -128,12 +128,13 @@ export class Shrinker {
  */
 function soundFor({ schedule, judgement }: Tried, { world, platform }: ShrinkerOptions): (smaller: Tried) => boolean {
   const brokenAnyway = (each: Schedule) => violatedBy(runTrialNow(world, each, reference).judgement)
-  const brokenBefore = platform === reference ? violatedBy(judgement) : brokenAnyway(schedule)
+  // the find is the longest run of all, and seldom has to be played for this
+  let brokenBefore = platform === reference ? violatedBy(judgement) : undefined
   return (smaller) => {
     if (smaller.judgement.verdict !== 'violated') return false
     if (platform === reference && UNSOUND.some((is) => is(smaller.schedule) && !is(schedule))) return false
     const broken = platform === reference ? violatedBy(smaller.judgement) : brokenAnyway(smaller.schedule)
-    return broken.every((id) => brokenBefore.includes(id))
+    return broken.every((id) => (brokenBefore ??= brokenAnyway(schedule)).includes(id))
   }
 }
 

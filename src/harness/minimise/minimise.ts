@@ -10,6 +10,7 @@
 import type { Event } from '../../history/event.ts'
 import { type Schedule, scheduleSchema } from '../../schedule/schedule.ts'
 import { dropMachines, otherPlaces, plainCluster, plainMachines, plainTuning } from './cluster.ts'
+import { detoursFrom } from './detours.ts'
 import { expectingAs, otherFiles, otherWayRound, plainFleet, plainUnits, unitsFirst, withoutZones } from './fleet.ts'
 import { dropCauses, dropSkipped, onlyWaits } from './history.ts'
 import {
@@ -37,7 +38,7 @@ import {
   storiesOfTwo,
 } from './stories.ts'
 import { dropChunks, dropPairs, dropSingles, otherOrders, plainFields, plainKinds, plainPlaces } from './steps.ts'
-import { eachSecond, plainDelays, plainInstants, plainLengths } from './times.ts'
+import { eachSecond, plainDelays, plainInstants, plainLengths, plainStorm } from './times.ts'
 import { configuredAlready, onePromotion, plainChannels, plainVersions, withoutPromotions } from './updates.ts'
 import { plainWindows } from './windows.ts'
 
@@ -96,11 +97,15 @@ export function minimise(
   if (!keepTopology) plainestStory(own)
   exhaust(own, stages)
   if (own.spent) return endOf(own)
-  if (keepTopology) return endOf((anyDay ? onCalmDay(own, stages) : undefined) ?? own)
+  if (keepTopology) {
+    const calm = anyDay ? onCalmDay(own, stages) : undefined
+    if (calm === undefined) exhaust(own, [byDetours(stages)])
+    return endOf(calm ?? own)
+  }
   const common = keepFiles ? undefined : fromCommonBeginning(own, firstFind, stages)
   if (common && isNoWorse(common, own)) return endOf(common)
   ownStories(own, keepFiles)
-  exhaust(own, [...stages, ...shortening(keepFiles), ...MEETING])
+  exhaust(own, [...stages, ...shortening(keepFiles), ...MEETING, byDetours(stages, plainer(keepFiles))])
   return endOf(own)
 }
 
@@ -120,6 +125,7 @@ function fromCommonBeginning(
   exhaust(search, stages)
   if (!search.spent) smallerStories(search)
   exhaust(search, [...stages, ...shortening(false)])
+  exhaust(search, [byDetours(stages, plainer(false))])
   return search
 }
 
@@ -143,12 +149,13 @@ type Stage = readonly Pass[]
 
 /** Until no stage gets any further. */
 function exhaust(search: Search, stages: readonly Stage[]): void {
-  const getsFurther = (stage: Stage): boolean => {
-    const before = search.best
-    for (const pass of stage) if (!search.spent) pass(search)
-    return search.best !== before
-  }
-  while (stages.some(getsFurther));
+  while (stages.some((stage) => getsFurther(search, stage)));
+}
+
+function getsFurther(search: Search, stage: Stage): boolean {
+  const before = search.best
+  for (const pass of stage) if (!search.spent) pass(search)
+  return search.best !== before
 }
 
 function stagesFor(keepTopology: boolean, keepFiles: boolean): readonly Stage[] {
@@ -181,7 +188,7 @@ function stagesFor(keepTopology: boolean, keepFiles: boolean): readonly Stage[] 
       oneOrder,
       otherOrders,
       dropPairs,
-      ...ofCluster(otherPlaces),
+      ...ofCluster(otherPlaces, plainStorm),
       ...ofFiles(otherFiles, otherWayRound),
     ],
   ]
@@ -199,6 +206,24 @@ const shortening = (keepFiles: boolean): readonly Stage[] => [
   keepFiles ? [] : [whereFew(fewerWithOtherFields)],
   [whereFew(fewerAtOtherInstants)],
 ]
+
+/**
+ * Where a detour fails too, and can do without something, the search from there is taken to its end. Finds of two steps seldom gain by it.
+ * @param besides takes away other things than steps
+ */
+function byDetours(stages: readonly Stage[], besides: Stage = []): Stage {
+  const leadsOn = (search: Search, detour: Schedule): boolean => {
+    const other = search.fromFirstOf([detour])
+    if (other === undefined || !getsFurther(other, [dropSingles, oneOrder, ...besides])) return false
+    exhaust(other, stages)
+    return search.try(other.best)
+  }
+  const pass: Pass = (search) =>
+    search.best.steps.length > 2 && detoursFrom(search.best).some((detour) => leadsOn(search, detour))
+  return [whereFew(pass, 2 * FEW_STEPS)]
+}
+
+const plainer = (keepFiles: boolean): Stage => [plainCluster, ...(keepFiles ? [] : [withoutZones, plainUnits])]
 
 /** These seldom make a find shorter. They let finds meet that have no beginning in common. */
 const MEETING: readonly Stage[] = [[eachSecond], [whereFew(otherInstants)], [whereFew(otherSteps)]]

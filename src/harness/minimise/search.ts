@@ -102,7 +102,9 @@ export class Search {
   /** A search that begins with the first of them that fails, however many steps that has; undefined: none does. */
   fromFirstOf(candidates: readonly Schedule[]): Search | undefined {
     const other = this.from(this.best)
-    return other.#takeFirst(candidates) ? other : undefined
+    return other.#takeFirst(candidates.map((each) => inNormalForm(each, this.#options.keepTopology)))
+      ? other
+      : undefined
   }
 
   #inOrder(candidates: readonly Schedule[]): readonly Schedule[] {

@@ -25,7 +25,7 @@ const NEXT: When = { at: 100 }
 const LATER: When = { at: 1_000 }
 
 /** Before and after, and the moments at which a machine is in the middle of something. */
-function momentsIn({ tuning }: Schedule): readonly When[] {
+export function momentsIn({ tuning }: Schedule): readonly When[] {
   const after = (...events: readonly TriggerEvent[]) => [AT_ONCE, LATER, ...events.map((on) => ({ on, plusMs: 0 }))]
   if (tuning.fleet) return after('unit.placed', 'unit.claimed', 'unit.up')
   if (tuning.updates)

@@ -1,0 +1,19 @@
+import { expect, test } from '@jest/globals'
+import { QUICK } from '../../machine/tuning.ts'
+import { cluster } from '../../schedule/arbitrary.ts'
+import type { Schedule } from '../../schedule/schedule.ts'
+import { minimise } from './minimise.ts'
+
+function shrunkStormMs(stormMs: number, keepTopology: boolean): number {
+  const setting = { topology: cluster({ both: 1 }), tuning: { ...QUICK, stormMs } }
+  const find: Schedule = { seatrial: 'schedule', version: 1, seed: 0, ...setting, steps: [] }
+  return minimise(find, ({ tuning }) => tuning.stormMs > 64_000, { keepTopology }).schedule.tuning.stormMs
+}
+
+test.each([83_400, 120_000])('a storm of %d ms that has to be long ends at the same round time', (stormMs) => {
+  expect(shrunkStormMs(stormMs, false)).toBe(70_000)
+})
+
+test('the storm of a cluster of one’s own stays as it is', () => {
+  expect(shrunkStormMs(83_400, true)).toBe(83_400)
+})
