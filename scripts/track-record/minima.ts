@@ -4,6 +4,7 @@
 import { parseArgs } from 'node:util'
 import type { SeededBug } from '../../platforms/seeded-bugs/seeded-bug.ts'
 import { huntFor, huntToTheEnd } from '../../properties/hunts.ts'
+import { ofEachBug } from './shares.ts'
 
 interface Minima {
   readonly finds: number
@@ -37,11 +38,12 @@ function processorMs(): number {
 }
 
 /** The section of the track record, as the command line asks for it. */
-export function measuredMinima(seededBugs: readonly SeededBug[]): string {
+export async function measuredMinima(seededBugs: readonly SeededBug[]): Promise<string> {
   const { values } = parseArgs({
     options: {
       minima: { type: 'boolean' },
       seeds: { type: 'string', default: '10' },
+      share: { type: 'string' }, // for shares.ts
       only: { type: 'string', default: '' },
     },
   })
@@ -49,11 +51,11 @@ export function measuredMinima(seededBugs: readonly SeededBug[]): string {
   if (!Number.isInteger(seeds) || seeds < 1) throw new Error(`--seeds ${values.seeds}: how many, from 1`)
   const chosen = seededBugs.filter(({ platform }) => only.test(platform.name))
   if (chosen.length === 0) throw new Error(`--only ${values.only}: no seeded bug is called so`)
-  const measured = chosen.map((bug) => {
+  const measured = await ofEachBug((bug) => {
     const minima = minimaOf(bug, seeds)
     console.error(`${bug.platform.name}: ${minima.ends.length} of ${minima.finds} finds`)
     return { name: bug.platform.name, ...minima }
-  })
+  }, chosen)
   const finds = measured.reduce((sum, each) => sum + each.finds, 0)
   const seconds = measured.reduce((sum, each) => sum + each.seconds, 0)
   const rows = measured.map(

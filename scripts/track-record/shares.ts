@@ -11,9 +11,9 @@ type Measure<T> = (bug: SeededBug) => T | Promise<T>
 /**
  * What `measure` gives for each seeded bug, in their order. In a process that has a share it prints that as JSON, and never returns.
  */
-export async function ofEachBug<T>(measure: Measure<T>): Promise<readonly T[]> {
+export async function ofEachBug<T>(measure: Measure<T>, bugs = seededBugs): Promise<readonly T[]> {
   const share = /^(\d+)\/(\d+)$/.exec(process.argv.at(-1) ?? '')
-  if (share) return printShare(measure, Number(share[1]), Number(share[2]))
+  if (share) return printShare(measure, bugs, Number(share[1]), Number(share[2]))
   const cores = availableParallelism()
   const shares = Array.from({ length: cores }, async (_, index) => {
     const child = spawn(process.execPath, [...process.argv.slice(1), '--share', `${index}/${cores}`], {
@@ -25,9 +25,14 @@ export async function ofEachBug<T>(measure: Measure<T>): Promise<readonly T[]> {
   return measured.toSorted(([one], [other]) => one - other).map(([, each]) => each)
 }
 
-async function printShare<T>(measure: Measure<T>, share: number, of: number): Promise<never> {
+async function printShare<T>(
+  measure: Measure<T>,
+  bugs: readonly SeededBug[],
+  share: number,
+  of: number,
+): Promise<never> {
   const measured: [number, T][] = []
-  for (const [index, bug] of seededBugs.entries()) if (index % of === share) measured.push([index, await measure(bug)])
+  for (const [index, bug] of bugs.entries()) if (index % of === share) measured.push([index, await measure(bug)])
   await new Promise((written) => process.stdout.write(JSON.stringify(measured), written))
   process.exit()
 }
