@@ -3,6 +3,7 @@
 import type { Platform } from '../../machine/platform.ts'
 import { reference } from '../../machine/reference.ts'
 import { hasFleet, hasFleetLock, hasUpdates, type Topology } from '../../machine/topology.ts'
+import { fieldOf } from '../../runtime/shapes.ts'
 import type { ScheduleOptions } from '../../schedule/arbitrary.ts'
 import { NO_FLEET } from './pieces.ts'
 
@@ -59,6 +60,6 @@ function ownPieces(platform: Platform): readonly string[] {
 
 const replaced = (own: object, ours: object): readonly string[] =>
   Object.entries(ours).flatMap(([name, piece]) => {
-    const other: unknown = Reflect.get(own, name)
+    const other = fieldOf(own, name)
     return typeof other === 'function' && other !== piece ? name : []
   })
