@@ -1,6 +1,7 @@
 // A hunt or a run as a process of its own: what a signal leaves of it, and what a platform on trial can do to it.
 
 import { spawn, spawnSync } from 'node:child_process'
+import { once } from 'node:events'
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -77,6 +78,43 @@ describe('a hunt that is stopped', () => {
     const killed = await hunt('again', 600, 'SIGKILL')
     expect([killed.signal, existsSync(join(killed.out, 'result.json'))]).toEqual(['SIGKILL', false])
     expect((await hunt('again', 0.1)).code).toBe(0)
+  })
+})
+
+describe('a long hunt that has found something', () => {
+  const [main, env] = [path('../src/cli/main.ts'), { ...process.env, NODE_OPTIONS: '' }]
+  const seatrial = (...typed: string[]) => spawnSync(process.execPath, [main, ...typed], { env, encoding: 'utf8' })
+
+  /** The signal is sent as soon as a find is told. */
+  async function stoppedBy(signal: NodeJS.Signals) {
+    const out = join(folder, `found-${signal}`)
+    const options =
+      '--all --seconds 61 --seed 1 --workers 1 --fleet never --updates never --invariant semaphore-consistent'
+    const platform = path('../platforms/seeded-bugs/cas-left-out.ts')
+    const child = spawn(process.execPath, [main, 'hunt', ...options.split(' '), '--platform', platform, '--out', out], {
+      env,
+    })
+    child.stdout.resume()
+    const closed = once(child, 'close')
+    const [told] = await Promise.race([once(child.stderr, 'data'), closed])
+    child.kill(signal)
+    await closed
+    const [, find = ''] = /^so far +semaphore-consistent broke in run \d+; .* replay (\S+)/.exec(String(told)) ?? []
+    expect(find).toContain('so-far-')
+    return { out, find }
+  }
+
+  test('has not lost it when it is killed, and says how to go on', async () => {
+    const { out, find } = await stoppedBy('SIGKILL')
+    expect(violatedBy(resultIn(find).judgement)).toContain('semaphore-consistent')
+    expect(seatrial('report', out).stderr).toContain(`npx seatrial hunt --around ${out}`)
+    expect(seatrial('hunt', '--around', out, '--first', '--workers', '1', '--out', `${out}-small`).status).toBe(1)
+    expect(resultIn(`${out}-small`).schedule.steps.length).toBeLessThan(resultIn(find).schedule.steps.length)
+  })
+
+  test('has it only once when it ends in order', async () => {
+    const { out, find } = await stoppedBy('SIGTERM')
+    expect([resultIn(out).origin?.invariant, existsSync(find)]).toEqual(['semaphore-consistent', false])
   })
 })
 

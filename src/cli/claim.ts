@@ -2,15 +2,12 @@
 // that no run wrote are left alone, and where they are in the way the run does not begin.
 
 import { existsSync, readdirSync, rmdirSync, rmSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { UsageError } from './exit.ts'
 import { makeFolder } from './make-folder.ts'
-import { filesOfRunIn, LOCK, OF_A_RUN } from './run-files.ts'
+import { filesOfRunIn, FINDS, LOCK, OF_A_RUN } from './run-files.ts'
 import { beside, reasonOf } from './replace-file.ts'
 import { lockFile } from './run-lock.ts'
-
-/** Where the directory of a hunt has the runs of its other finds. */
-const FINDS = 'finds'
 
 /** What a run of middling size leaves. */
 const LEAST_ROOM = 1_000_000
@@ -36,7 +33,7 @@ export function claim(folder: string, names: readonly string[]): Disposable {
       for (const name of new Set([...names, ...filesOfRunIn(folder)])) {
         for (const each of [name, beside(name)]) rmSync(join(folder, each), { force: true })
       }
-      clearFinds(join(folder, FINDS), [...OF_A_RUN])
+      clearFinds(join(folder, FINDS))
     })
   } catch (error) {
     lock[Symbol.dispose]()
@@ -46,15 +43,18 @@ export function claim(folder: string, names: readonly string[]): Disposable {
 }
 
 /** Takes away the other finds of an earlier hunt, each in a folder of its own, and nothing that no run wrote. */
-function clearFinds(finds: string, names: readonly string[]): void {
+function clearFinds(finds: string): void {
   if (!existsSync(finds)) return
-  for (const name of readdirSync(finds)) {
-    const find = join(finds, name)
-    if (!isOfRun(find)) continue
-    for (const file of [...names, LOCK]) rmSync(join(find, file), { force: true })
-    removeEmpty(find)
-  }
-  removeEmpty(finds)
+  for (const name of readdirSync(finds)) clearFind(join(finds, name))
+}
+
+/** Takes away one find of a hunt, and with the last one their folder. */
+export function clearFind(find: string): void {
+  if (!isOfRun(find)) return
+  const names = [...OF_A_RUN].flatMap((name) => [name, beside(name)])
+  for (const name of [...names, LOCK]) rmSync(join(find, name), { force: true })
+  removeEmpty(find)
+  removeEmpty(dirname(find))
 }
 
 const removeEmpty = (folder: string): void => {

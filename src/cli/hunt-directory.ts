@@ -13,6 +13,8 @@ import { openDirectory, type Written } from './run-directory.ts'
 /** A run's directory, and what is written there, once for each of its runs. */
 type Directory = Pick<ReturnType<typeof openDirectory>, 'path' | 'write'>
 
+const placed = (run: RunResult, path: string): RunResult => ({ ...run, replay: replayIn(path, run) })
+
 /**
  * Writes all runs of a hunt, and says in each how to replay it from there.
  * @returns the run that is shown first, as it was written
@@ -21,7 +23,6 @@ export async function writeHunt(
   directory: Directory,
   { hunt, runs }: Hunted,
 ): Promise<{ readonly result: RunResult; readonly written: Written }> {
-  const placed = (run: RunResult, path: string): RunResult => ({ ...run, replay: replayIn(path, run) })
   const shown = resultOfHunt({ hunt, runs })
   if (!shown) throw new RangeError('a hunt has no run to show')
   const result = placed(shown, directory.path)
@@ -32,7 +33,7 @@ export async function writeHunt(
     const folder = hunt.finds?.[index + 1]?.folder
     if (folder === undefined) continue
     const path = join(directory.path, folder)
-    const files = await lostOf(path, placed({ ...run, id: `${run.id}-${index + 2}` }, path))
+    const files = await writeFind(path, { ...run, id: `${run.id}-${index + 2}` })
     for (const [name, why] of files) lost.set(join(folder, name), why)
     if (files.has('') || files.has('schedule.json')) unsaved.set(folder, run.schedule)
   }
@@ -40,10 +41,10 @@ export async function writeHunt(
 }
 
 /** Writes a run into a directory of its own. @returns what could not be written, with the reason; `''`: the directory itself */
-async function lostOf(path: string, run: RunResult): Promise<Written['lost']> {
+export async function writeFind(path: string, run: RunResult): Promise<Written['lost']> {
   try {
     using directory = openDirectory(path, { startedAt: new Date(0), world: run.world, called: '' })
-    return (await directory.write(run)).lost
+    return (await directory.write(placed(run, path))).lost
   } catch (error) {
     if (!(error instanceof UsageError)) throw error
     return new Map([['', reasonOf(error.cause ?? error)]])

@@ -1,6 +1,6 @@
 // Which files a run leaves in its directory, and how they are told from somebody's own.
 
-import { closeSync, existsSync, openSync, readSync } from 'node:fs'
+import { closeSync, existsSync, openSync, readdirSync, readSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { statOf } from './read-text.ts'
 
@@ -33,6 +33,18 @@ export const OF_A_RUN: ReadonlySet<string> = new Set([...OF_A_CLUSTER, ...OF_SER
 
 /** The lock file of the run that writes there. It stays afterwards, and marks the folder as a run's. */
 export const LOCK = '.seatrial'
+
+/** Where the directory of a hunt has the runs of its other finds. */
+export const FINDS = 'finds'
+/** How those begin that it keeps there while it goes on. */
+export const EARLY = 'so-far-'
+
+/** The directories of what a hunt has found that goes on, or that was killed. */
+export function earlyFindsIn(folder: string): readonly string[] {
+  const finds = join(folder, FINDS)
+  const names = statOf(finds)?.isDirectory() === true ? readdirSync(finds) : []
+  return names.filter((name) => name.startsWith(EARLY)).map((name) => join(finds, name))
+}
 
 /** A run or a hunt has claimed the folder, and has left nothing there. */
 export const isOnlyClaimed = (folder: string): boolean =>

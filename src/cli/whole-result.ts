@@ -6,18 +6,14 @@ import { UsageError } from './exit.ts'
 import { readHistory, readResult } from './files.ts'
 import { readText, statOf } from './read-text.ts'
 import { typed } from './results.ts'
-import { inRun, isOnlyClaimed, startsAs } from './run-files.ts'
+import { earlyFindsIn, inRun, isOnlyClaimed, startsAs } from './run-files.ts'
 
 /** As `readResult`. @throws UsageError */
 export async function readWholeResult(path: string): Promise<RunResult> {
   try {
     return await readResult(path)
   } catch (cause) {
-    if (isOnlyClaimed(path)) {
-      throw new UsageError(`${path}: a hunt or run has begun there and written nothing: it goes on, or it was killed`, {
-        cause,
-      })
-    }
+    if (isOnlyClaimed(path)) throw new UsageError(`${path}: ${unfinished(path)}`, { cause })
     const file = inRun(path, 'result.json')
     const line = cause instanceof UsageError ? cutAtLine(file) : undefined
     if (line === undefined) throw cause
@@ -26,6 +22,12 @@ export async function readWholeResult(path: string): Promise<RunResult> {
       : ''
     throw new UsageError(`${file}: is cut short at line ${line}${serves}`, { cause })
   }
+}
+
+function unfinished(folder: string): string {
+  const finds = earlyFindsIn(folder)
+  if (finds.length === 0) return 'a hunt or run has begun there and written nothing: it goes on, or it was killed'
+  return `a hunt goes on there, or was killed. It has found ${finds.join(', ')}; to shrink that: npx seatrial hunt --around ${typed(folder)}`
 }
 
 /** The last line of a result that is JSON as far as it goes; undefined: something else is wrong with it. */

@@ -11,8 +11,10 @@ import { type ContainerFlags, refuseWithoutCompose } from '../containers/flags.t
 import { misspeltApps } from '../doubts.ts'
 import { EXIT, exitOf, type ExitCode, UsageError } from '../exit.ts'
 import { readAround, wordsOf } from '../hunting/around.ts'
+import { asDrawn } from '../hunting/catch.ts'
 import { HuntThreads, MOST_RUNS } from '../hunting/drive.ts'
-import { huntedOf } from '../hunting/hunted.ts'
+import { EarlyFinds, isLong } from '../hunting/early-finds.ts'
+import { huntedOf, runOfFind } from '../hunting/hunted.ts'
 import type { Quiet } from '../hunting/news.ts'
 import { printHunt } from '../hunting/print.ts'
 import type { Shard } from '../hunting/shared.ts'
@@ -194,10 +196,15 @@ export async function huntOnce(job: HuntJob, { out, json = false, typed = job.pl
   using directory = openDirectory(out, about)
   if (!json) for (const line of heading) print(line)
   for (const why of threads.untried) warn(`${paint.yellow('untried')}  ${printableLine(why)}`)
+  const ofRuns = { ...about, directory: out, code: threads.code }
+  const early = new EarlyFinds(directory.path)
+  if (isLong(job)) threads.onFind((found) => early.add(found, () => runOfFind(asDrawn(found), job.seed, ofRuns)))
   const outcome = await threads.outcome
+  await early.written
   const { ended } = threads
-  const hunted = huntedOf(outcome, ended, job, { ...about, directory: out, code: threads.code })
+  const hunted = huntedOf(outcome, ended, job, ofRuns)
   const { result, written } = await writeHunt(directory, hunted)
+  if (written.lost.size === 0) early.clear()
   if (json) show(result, written, true)
   else {
     printHunt(outcome, result, ended, job, await ownPromises())

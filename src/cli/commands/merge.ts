@@ -10,7 +10,7 @@ import { printableLine } from '../../reporting/printable.ts'
 import type { HuntShare, RunResult } from '../../reporting/result.ts'
 import { endsIn, HuntsOverlap, joinShares, mismatchesIn, overlapsIn, unequalRunsIn } from '../../reporting/shares.ts'
 import { EXIT, exitOf, type ExitCode, UsageError } from '../exit.ts'
-import { OF_A_RUN } from '../run-files.ts'
+import { FINDS, OF_A_RUN } from '../run-files.ts'
 import { writeHunt } from '../hunt-directory.ts'
 import { huntsIn } from '../hunting/hunts-in.ts'
 import { printCutShort, printJoined } from '../hunting/print.ts'
@@ -133,5 +133,5 @@ function known(run: RunResult): RunResult {
 function isTakenAway(path: string, folder: string): boolean {
   if (!existsSync(path)) return false
   const [first = '', ...below] = relative(realpathSync(folder), realpathSync(path)).split(sep)
-  return first === '' || first === 'finds' || (below.length === 0 && OF_A_RUN.has(first))
+  return first === '' || first === FINDS || (below.length === 0 && OF_A_RUN.has(first))
 }

@@ -8,7 +8,16 @@ import type { News } from './news.ts'
 import type { Found } from './thread.ts'
 
 /** On a platform that breaks everything, shrinking everything would take longer than the hunt. */
-const MOST_SHRUNK = 24
+export const MOST_SHRUNK = 24
+
+/** Not shrunk. */
+export const asDrawn = ({ run, invariant = '', tried }: Found): Caught => ({
+  run,
+  invariant,
+  original: tried.schedule,
+  minimal: tried,
+  shrink: { runs: 0, ms: 0 },
+})
 
 export class Catch {
   readonly #news: News
@@ -66,9 +75,8 @@ export class Catch {
     return [...before, ...only].toSorted((one, other) => one.run - other.run)
   }
 
-  #asFound({ run, invariant = '', tried, fingerprint: print }: Found): Caught {
-    const times = Math.max(1, this.#news.timesOf(print))
-    return { run, invariant, times, original: tried.schedule, minimal: tried, shrink: { runs: 0, ms: 0 } }
+  #asFound(found: Found): Caught {
+    return { ...asDrawn(found), times: Math.max(1, this.#news.timesOf(found.fingerprint)) }
   }
 
   #eachOnce(all: readonly Caught[]): readonly Caught[] {

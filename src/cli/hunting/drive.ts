@@ -13,7 +13,7 @@ import { Hand } from './hand.ts'
 import { News } from './news.ts'
 import { Progress } from './progress.ts'
 import { Shared } from './shared.ts'
-import type { HuntJob, Loaded } from './thread.ts'
+import type { Found, HuntJob, Loaded } from './thread.ts'
 import { describe } from './words.ts'
 
 /** The trials that are under way at a signal may end; what takes longer is given up. */
@@ -45,6 +45,7 @@ export class HuntThreads implements AsyncDisposable {
   #eventful: { readonly run: number; readonly tried: Timed }[] = []
   /** It is shown in place of a run that held. */
   #idle: Timed | undefined
+  #onFind: ((found: Found) => void) | undefined
   readonly #maxMs: number
   readonly #every: number | undefined
 
@@ -117,6 +118,11 @@ export class HuntThreads implements AsyncDisposable {
     return this.#ended
   }
 
+  /** To be called once the platform is loaded. The listener hears of finds after which the hunt goes on, of a bug maybe several times. */
+  onFind(listener: (found: Found) => void): void {
+    this.#onFind = listener
+  }
+
   async [Symbol.asyncDispose](): Promise<void> {
     clearTimeout(this.#grace)
     this.#line.stop()
@@ -141,6 +147,7 @@ export class HuntThreads implements AsyncDisposable {
         onFound: (found) => {
           this.#catch.add(found)
           if ('died' in found) this.#shared.found(found.run, true) // the thread could not say so itself
+          else if (!found.ends) this.#onFind?.(found)
         },
         onAgain: (run, fingerprint) => this.#news.find(run, fingerprint),
       },

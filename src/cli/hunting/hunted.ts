@@ -55,25 +55,27 @@ export function huntedOf(outcome: HuntOutcome, ended: HuntEnd, job: HuntJob, abo
 }
 
 function runsOf(outcome: HuntOutcome, seed: number, about: AboutHunt): readonly RunResult[] {
-  const result = (tried: Timed, origin?: Origin): RunResult =>
-    resultOf(tried, { ...about, wallMs: tried.wallMs, ...(origin && { origin }) })
-  const bug = (caught: Caught): RunResult => {
-    const { minimal, run, original, shrink, invariant, times = 1, fingerprint, flaky } = caught
-    const shrunk = { fromSteps: original.steps.length, runs: shrink.runs, ms: Math.round(shrink.ms) }
-    const origin = { seed, run, shrunk, drawn: original, invariant, times, ...(flaky && { flaky }) }
-    return result(brokeOwnPromise(minimal) ? asFind(minimal) : minimal, {
-      ...origin,
-      ...(fingerprint !== undefined && { fingerprint }),
-    })
-  }
   switch (outcome.kind) {
     case 'held':
-      return [result(outcome.eventful)]
+      return [runOf(outcome.eventful, about)]
     case 'harness-fault':
-      return [result(outcome.tried, { seed, run: outcome.run })]
+      return [runOf(outcome.tried, about, { seed, run: outcome.run })]
     case 'found':
-      return eachBug([outcome, ...(outcome.others ?? [])].map(bug))
+      return eachBug([outcome, ...(outcome.others ?? [])].map((caught) => runOfFind(caught, seed, about)))
   }
+}
+
+const runOf = (tried: Timed, about: AboutHunt, origin?: Origin): RunResult =>
+  resultOf(tried, { ...about, wallMs: tried.wallMs, ...(origin && { origin }) })
+
+export function runOfFind(caught: Caught, seed: number, about: AboutHunt): RunResult {
+  const { minimal, run, original, shrink, invariant, times = 1, fingerprint, flaky } = caught
+  const shrunk = { fromSteps: original.steps.length, runs: shrink.runs, ms: Math.round(shrink.ms) }
+  const origin = { seed, run, shrunk, drawn: original, invariant, times, ...(flaky && { flaky }) }
+  return runOf(brokeOwnPromise(minimal) ? asFind(minimal) : minimal, about, {
+    ...origin,
+    ...(fingerprint !== undefined && { fingerprint }),
+  })
 }
 
 /** Other finds are judged alike anywhere, and once their bug is mended nothing is expected of them in vain. */

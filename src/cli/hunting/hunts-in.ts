@@ -7,7 +7,7 @@ import { areAmong } from '../../reporting/shares.ts'
 import { UsageError } from '../exit.ts'
 import { readResult } from '../files.ts'
 import { statOf } from '../read-text.ts'
-import { LOCK, runAt } from '../run-files.ts'
+import { FINDS, LOCK, runAt } from '../run-files.ts'
 
 /** Each once, however many links lead to it. What should be one and is not is there too, such as an empty folder: it is missing. */
 export const huntsIn = (paths: readonly string[]): Promise<readonly string[]> => each(paths.map(runAt), new Set(), true)
@@ -53,7 +53,7 @@ function foldersIn(path: string): readonly string[] {
   if (statOf(path)?.isDirectory() !== true) return []
   const isRun = isOfRun(path)
   return readdirSync(path)
-    .filter((name) => !(isRun && name === 'finds'))
+    .filter((name) => !(isRun && name === FINDS))
     .filter((name) => !/^\.|^lost\+found$/.test(name) || isOfRun(join(path, name))) // a volume has some of its own
     .map((name) => join(path, name))
     .filter((below) => statOf(below)?.isDirectory() !== false)

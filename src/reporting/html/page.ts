@@ -144,7 +144,7 @@ function facts(result: RunResult): VNode {
     ...(atEnd === undefined ? [] : [['at the end', atEnd] as const]),
     ...(units === undefined ? [] : [['units', units] as const]),
     ...(origin ? [['found by', `run ${origin.run} of seed ${origin.seed}`] as const] : []),
-    ...(shrunk
+    ...(shrunk && shrunk.runs > 0
       ? [
           [
             'shrunk',
