@@ -51,7 +51,7 @@ describe('a slip in [X-Fleet] of a file that steps bring', () => {
 
   test('is of no account where --units has another file for it', () => {
     const { stderr } = seatrial('run', file, '--units', put('a@.service', slipped), '--out', 'conflict')
-    expect(stderr).toBe(`mind a@.service: ${SAYS}\n`)
+    expect(stderr).toBe(`mind     a@.service: ${SAYS}\n`)
   })
 
   test('is warned of by a hunt on that cluster, which may come through a pipe', () => {

@@ -3,8 +3,7 @@
 import { readdirSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { isRecognised, kindOfUnit } from '../fleet/unit-file/names.ts'
-import { printableLine } from '../reporting/printable.ts'
-import { paint, warn } from './terminal.ts'
+import { notice } from './notice.ts'
 
 export const isDropIn = (file: string): boolean =>
   file.endsWith('.conf') && dirname(file).endsWith('.d') && isRecognised(dirname(file).slice(0, -'.d'.length))
@@ -22,4 +21,4 @@ function confsIn(folder: string): readonly string[] {
 }
 
 export const warnOfDropIn = (file: string): void =>
-  warn(`${paint.yellow('left out')} ${printableLine(file)}: fleet takes no drop-ins, so its unit runs without it`)
+  notice('left out', `${file}: fleet takes no drop-ins, so its unit runs without it`)

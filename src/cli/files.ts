@@ -4,19 +4,18 @@
 import { dirname, join } from 'node:path'
 import { type HistoryHeader, HistoryInvalid, type ReadHistory, readLines } from '../history/codec.ts'
 import { parseResult, ResultInvalid } from '../reporting/result-codec.ts'
-import { printableLine } from '../reporting/printable.ts'
 import type { RunResult } from '../reporting/result.ts'
 import { fieldTwice } from '../runtime/json.ts'
 import { parseSchedule, parseStoredSchedule, ScheduleInvalid } from '../schedule/codec.ts'
 import type { Schedule } from '../schedule/schedule.ts'
 import { UsageError } from './exit.ts'
+import { notice } from './notice.ts'
 import { ownPromises } from './own-promises.ts'
 import { linesOf, readText, statOf } from './read-text.ts'
 import { reasonOf, replaceFile } from './replace-file.ts'
 import { inRun, runAt } from './run-files.ts'
 import { scheduleAt } from './scenarios.ts'
 import { withFiles } from './schedule-files.ts'
-import { paint, warn } from './terminal.ts'
 import { holdsYaml, jsonOf } from './yaml.ts'
 
 /** A schedule with the texts of the files that it names. */
@@ -32,7 +31,7 @@ export const readSetting = (file: string): Promise<Schedule> =>
     if (holdsYaml(file, text)) return parseSchedule(jsonOf(text))
     const schedule = parseSchedule(text)
     const twice = fieldTwice(text)
-    if (twice !== undefined) warn(`${paint.yellow('left out')} ${printableLine(`${file}: ${twice}`)}`)
+    if (twice !== undefined) notice('left out', `${file}: ${twice}`)
     return schedule
   })
 

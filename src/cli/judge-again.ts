@@ -9,12 +9,13 @@ import type { Schedule } from '../schedule/schedule.ts'
 import { cutShort } from './cut-short.ts'
 import { exitOf, type ExitCode, UsageError } from './exit.ts'
 import { readHistory } from './files.ts'
+import { notice } from './notice.ts'
 import { inRun, runAt, startsAs } from './run-files.ts'
 import { ownPromises } from './own-promises.ts'
 import { resultOf } from './results.ts'
 import { findIn } from './stored-fields.ts'
 import { refuseWithoutItsPromises, restOfHunt } from './stored-head.ts'
-import { colour, paint, print, warn } from './terminal.ts'
+import { colour, print } from './terminal.ts'
 import { warnOfUnexpected } from './unexpected.ts'
 
 /** @param path a history, or a run's directory */
@@ -32,7 +33,7 @@ export async function judgeAgain(path: string, options: { readonly json?: boolea
     print(escapedInJson(JSON.stringify(result.judgement, null, 2)))
     warnOfUnexpected(result)
   } else print(terminalFormat.render(result, { colour }).trimEnd())
-  for (const line of restOfHunt(runAt(path))) warn(`${paint.yellow('hunt')}     ${line}`)
+  for (const line of restOfHunt(runAt(path))) notice('hunt', line)
   return exitOf(result.judgement.verdict)
 }
 

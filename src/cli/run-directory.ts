@@ -7,16 +7,15 @@ import { join, relative } from 'node:path'
 import { formatLine, type HistoryHeader, historyLines } from '../history/codec.ts'
 import type { Event } from '../history/event.ts'
 import { formats } from '../reporting/formats/index.ts'
-import { printableLine } from '../reporting/printable.ts'
 import type { RunResult } from '../reporting/result.ts'
 import { formatSchedule } from '../schedule/codec.ts'
 import type { Schedule } from '../schedule/schedule.ts'
 import { claim, writing } from './claim.ts'
 import { editIn, KeptEdit, SCHEDULE } from './edited-schedule.ts'
+import { notice } from './notice.ts'
 import { reasonOf, replaceFile } from './replace-file.ts'
 import { runId } from './results.ts'
 import { UNDECIDED } from './run-files.ts'
-import { paint, warn } from './terminal.ts'
 
 const HISTORY = 'history.jsonl'
 
@@ -139,7 +138,7 @@ class RunDirectory implements Disposable {
   #tellOfEdit(): void {
     if (this.#edit === undefined) return
     const says = `${join(this.path, SCHEDULE)}: was edited, and not played; it is kept as ${this.#edit.path}`
-    warn(`${paint.yellow('mind')}     ${printableLine(says)}`)
+    notice('mind', says)
     this.#edit = undefined
   }
 

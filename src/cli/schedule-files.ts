@@ -8,12 +8,11 @@ import { parseTypedUnitFile } from '../fleet/unit-file/typed.ts'
 import { confKind, isOfZincati } from '../machine/conf/kind.ts'
 import { KEYS } from '../machine/conf/update-conf-remarks.ts'
 import { writtenIn } from '../machine/conf/written.ts'
-import { printableLine } from '../reporting/printable.ts'
 import type { Schedule, Step } from '../schedule/schedule.ts'
 import { dropInsOf, warnOfDropIn } from './drop-ins.ts'
 import { UsageError } from './exit.ts'
+import { notice } from './notice.ts'
 import { statOf } from './read-text.ts'
-import { paint, warn } from './terminal.ts'
 
 export type ReadText = (path: string) => string
 
@@ -30,7 +29,7 @@ export function withFiles(schedule: Schedule, folder: string, read: ReadText): S
       const name = step.text.slice(1)
       const text = told(`${at}.text`, () => read(resolve(folder, name)))
       const doubt = step.do === 'configure' ? noUpdateConf(name, text) : undefined
-      if (doubt !== undefined) warn(`${paint.yellow('mind')} ${printableLine(`${at}.text: ${doubt}`)}`)
+      if (doubt !== undefined) notice('mind', `${at}.text: ${doubt}`)
       return { ...step, text }
     }
     if (!('file' in step) || step.file?.startsWith('@') !== true) return step

@@ -14,7 +14,7 @@ import { loadPlatform, modulePath } from './platforms.ts'
 import { statOf } from './read-text.ts'
 import { typed } from './results.ts'
 import { aboutRunIn } from './stored-fields.ts'
-import { readWholeResult } from './whole-result.ts'
+import { readWholeResult, refuseUnfinished } from './whole-result.ts'
 
 export interface StoredRun {
   readonly schedule: Schedule
@@ -39,6 +39,7 @@ class OrdersLost extends UsageError {
  * @returns undefined where all that there is is a schedule
  */
 export async function readRun(path: string): Promise<StoredRun | undefined> {
+  refuseUnfinished(path)
   const isDirectory = statOf(path)?.isDirectory() === true
   const names = ['result.json', 'history.jsonl', 'schedule.json']
   const file = isDirectory ? join(path, names.find((name) => existsSync(join(path, name))) ?? 'result.json') : path

@@ -9,12 +9,11 @@ import { acceptsItself } from '../fleet/manager/read/ties.ts'
 import { isRecognised } from '../fleet/unit-file/names.ts'
 import { UnitFileInvalid } from '../fleet/unit-file/parse.ts'
 import { parseTypedUnitFile } from '../fleet/unit-file/typed.ts'
-import { printableLine } from '../reporting/printable.ts'
 import { doubtsOfUnit } from './doubts.ts'
 import { isDropIn, warnOfDropIn } from './drop-ins.ts'
 import { UsageError } from './exit.ts'
+import { notice } from './notice.ts'
 import { readText } from './read-text.ts'
-import { paint, warn } from './terminal.ts'
 
 /** What has nothing to do with units, however many files are in it. */
 const PASSED_OVER = /^(?:\..*|node_modules)$/
@@ -28,8 +27,7 @@ const MOST_NAMED = 5
 export function readUnits(path: string): readonly DrawnUnit[] {
   const found = filesIn(path)
   const units = new Map<string, DrawnUnit & { readonly file: string }>()
-  const leaveOut = (file: string, why: string): void =>
-    warn(`${paint.yellow('left out')} ${printableLine(`${file}: ${why}`)}`)
+  const leaveOut = (file: string, why: string): void => notice('left out', `${file}: ${why}`)
   for (const file of found.filter((each) => isRecognised(each))) {
     const name = basename(file)
     const read = unitIn(file)
@@ -37,7 +35,7 @@ export function readUnits(path: string): readonly DrawnUnit[] {
     if ('why' in read) leaveOut(file, read.why)
     else if (same === undefined) {
       units.set(name, { name, text: read.text, file })
-      for (const doubt of read.doubts) warn(`${paint.yellow('mind')} ${printableLine(`${file}: ${doubt}`)}`)
+      for (const doubt of read.doubts) notice('mind', `${file}: ${doubt}`)
     } else if (same.text !== read.text) leaveOut(file, `${same.file} has the same name, and another text`)
   }
   for (const socket of [...units.values()].filter(isAcceptingSocket)) {

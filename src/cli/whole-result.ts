@@ -10,10 +10,10 @@ import { earlyFindsIn, inRun, isOnlyClaimed, startsAs } from './run-files.ts'
 
 /** As `readResult`. @throws UsageError */
 export async function readWholeResult(path: string): Promise<RunResult> {
+  refuseUnfinished(path)
   try {
     return await readResult(path)
   } catch (cause) {
-    if (isOnlyClaimed(path)) throw new UsageError(`${path}: ${unfinished(path)}`, { cause })
     const file = inRun(path, 'result.json')
     const line = cause instanceof UsageError ? cutAtLine(file) : undefined
     if (line === undefined) throw cause
@@ -22,6 +22,11 @@ export async function readWholeResult(path: string): Promise<RunResult> {
       : ''
     throw new UsageError(`${file}: is cut short at line ${line}${serves}`, { cause })
   }
+}
+
+/** @throws UsageError where it is the directory of a run or a hunt that has written no result or history */
+export function refuseUnfinished(path: string): void {
+  if (isOnlyClaimed(path)) throw new UsageError(`${path}: ${unfinished(path)}`)
 }
 
 function unfinished(folder: string): string {

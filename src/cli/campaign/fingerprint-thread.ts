@@ -4,7 +4,7 @@
 import { registerHooks } from 'node:module'
 import { fileURLToPath } from 'node:url'
 import { parentPort, workerData } from 'node:worker_threads'
-import type { FingerprintMessage, Loaded } from './fingerprint.ts'
+import type { FingerprintMessage, Loaded, ToLoad } from './fingerprint.ts'
 
 const files = new Set<string>()
 registerHooks({
@@ -21,8 +21,9 @@ function taken(): readonly string[] {
   return all
 }
 
-async function look(path: string | undefined): Promise<Loaded> {
+async function look({ path, clusters }: ToLoad): Promise<Loaded> {
   await import('../../index.ts')
+  const { unusedPieces } = await import('../../harness/own/unused-pieces.ts')
   const { loadPlatform } = await import('../platforms.ts')
   const { ownPromises } = await import('../own-promises.ts')
   const { logToStandardError } = await import('../terminal.ts')
@@ -30,10 +31,10 @@ async function look(path: string | undefined): Promise<Loaded> {
   const seatrial = taken()
   const { platform } = await loadPlatform(path)
   await ownPromises()
-  return { seatrial, platform: taken(), name: platform.name }
+  return { seatrial, platform: taken(), name: platform.name, untried: unusedPieces(platform, [clusters]) }
 }
 
 const tell = (message: FingerprintMessage): void => parentPort?.postMessage(message)
 
-const given = workerData as string | undefined // fingerprint.ts alone starts this
+const given = workerData as ToLoad // fingerprint.ts alone starts this
 await look(given).then(tell, (error: unknown) => tell({ why: error instanceof Error ? error.message : String(error) }))

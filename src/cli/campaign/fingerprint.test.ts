@@ -31,3 +31,9 @@ test('a platform is the same wherever it lies and however its lines end, and ano
   )
   expect(difference(here, { ...here, seatrial: '9.0.0 x' })).toMatch(/^it runs seatrial 9\.0\.0 x, and this machine \d/)
 })
+
+test('a campaign is told where nothing of its platform would run', async () => {
+  const platform = join(import.meta.dirname, '../../../platforms/seeded-bugs/no-fence.ts')
+  const { untried } = await loadedFor(platform, { fleet: 'never' })
+  expect(untried).toEqual([expect.stringContaining('nothing of "no-fence" runs here')])
+})

@@ -3,6 +3,7 @@
 
 import { once } from 'node:events'
 import { Worker } from 'node:worker_threads'
+import type { Clusters } from '../../harness/own/unused-pieces.ts'
 import { UsageError } from '../exit.ts'
 import { hashOfFiles } from '../hunting/code.ts'
 import { version } from '../version.ts'
@@ -22,6 +23,13 @@ export interface Loaded {
   readonly seatrial: readonly string[]
   readonly platform: readonly string[]
   readonly name: string
+  /** Warnings of what cannot be tried of the platform. */
+  readonly untried: readonly string[]
+}
+
+export interface ToLoad {
+  readonly path: string | undefined
+  readonly clusters: Clusters
 }
 
 export type FingerprintMessage = Loaded | { readonly why: string }
@@ -30,8 +38,8 @@ export type FingerprintMessage = Loaded | { readonly why: string }
  * @param platform the path of its module; absent: the reference
  * @throws UsageError where it cannot be loaded
  */
-export async function loadedFor(platform: string | undefined): Promise<Loaded> {
-  const thread = new Worker(THREAD, { workerData: platform })
+export async function loadedFor(platform: string | undefined, clusters: Clusters = {}): Promise<Loaded> {
+  const thread = new Worker(THREAD, { workerData: { path: platform, clusters } satisfies ToLoad })
   try {
     const [message] = (await once(thread, 'message')) as [FingerprintMessage]
     if ('why' in message) throw new UsageError(message.why)

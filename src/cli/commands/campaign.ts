@@ -19,6 +19,7 @@ import { MOST_RUNS } from '../hunting/drive.ts'
 import { printCutShort, printJoined } from '../hunting/print.ts'
 import type { HuntJob } from '../hunting/thread.ts'
 import { Interrupt } from '../interrupt.ts'
+import { notice } from '../notice.ts'
 import { ownPromises } from '../own-promises.ts'
 import { runId, typed } from '../results.ts'
 import { openDirectory } from '../run-directory.ts'
@@ -61,7 +62,8 @@ async function leadCampaign(job: HuntJob, options: LeadOptions): Promise<ExitCod
   const { campaign: name, out, json = false, workers: threads = availableParallelism() } = options
   using interrupt = new Interrupt()
   const signal = leaving(interrupt)
-  const loaded = await loadedFor(job.platform)
+  const loaded = await loadedFor(job.platform, job)
+  for (const why of loaded.untried) notice('untried', why)
   const code = fingerprintOf(loaded)
   const about = { world: 'sim', called: `hunt-${code.name}`, startedAt: new Date() } as const
   using directory = openDirectory(out, about)

@@ -23,11 +23,12 @@ import { kindsNamed } from '../hunting/without.ts'
 import { writeHunt } from '../hunt-directory.ts'
 import { noSuchPromise } from '../../harness/own/promises.ts'
 import { tuneForTrials } from '../../v8/flags.ts'
+import { notice } from '../notice.ts'
 import { ownPromises } from '../own-promises.ts'
 import { openDirectory } from '../run-directory.ts'
 import { show, showFiles } from '../show.ts'
 import { refuse } from '../slips.ts'
-import { paint, print, warn } from '../terminal.ts'
+import { paint, print } from '../terminal.ts'
 import {
   beyondARun,
   neverOpen,
@@ -89,16 +90,16 @@ export async function huntCommand(options: HuntCommandOptions, command?: Command
   const without = options.without && kindsNamed(options.without)
   const own = options.topology === undefined ? undefined : await clusterIn(options.topology)
   for (const name of own ? ['updates', 'fleet'].filter(isTyped) : []) {
-    warn(`${paint.yellow('left out')} --${name}, which is about drawn machines: those of --topology are as they are`)
+    notice('left out', `--${name}, which is about drawn machines: those of --topology are as they are`)
   }
   if (own) refuse(options.topology ?? '', channelSlips(own.topology, CHANNEL_ORDER))
-  for (const why of own ? [...neverOpen(own), ...beyondARun(own)] : []) warn(`${paint.yellow('untried')}  ${why}`)
+  for (const why of own ? [...neverOpen(own), ...beyondARun(own)] : []) notice('untried', why)
   const named = options.units === undefined ? undefined : readUnits(options.units)
   const unitFiles = named ?? own?.unitFiles
   // those of --units take the place of the cluster's, and what fleet passes over in them was said when they were read
   const remarks = own ? remarksOn(named ? { ...own, unitFiles: [] } : own) : []
   for (const remark of [...remarks, ...misspeltApps(own?.apps, named ?? [])]) {
-    warn(`${paint.yellow('mind')}     ${printableLine(remark)}`)
+    notice('mind', remark)
   }
   if (unitFiles && (own ? !hasFleet(own.topology) : options.fleet === 'never')) {
     throw new UsageError(`--units: no machine would run them, ${own ? WITH_FLEET : 'since --fleet is never'}`)
@@ -108,7 +109,7 @@ export async function huntCommand(options: HuntCommandOptions, command?: Command
     const idle = (await import('../hunting/calm-trial.ts')).notRunning({ ...own, unitFiles, needNotRun: [] })
     const why = `without any fault, ${printableLine(idle?.why ?? '')}`
     if (idle?.isAll) throw new UsageError(`--units: ${why}`)
-    if (idle) warn(`${paint.yellow('untried')}  ${why}`)
+    if (idle) notice('untried', why)
   }
   const around = options.around && (await readAround(options.around, options.platform))
   const given = around?.schedules.length ?? 0
@@ -149,8 +150,7 @@ export async function huntCommand(options: HuntCommandOptions, command?: Command
 async function clusterIn(text: string): Promise<OwnCluster> {
   const { cluster, policies, others } = await takenApart(text)
   const settings = settingsAmong([...policies, ...others])
-  if (settings)
-    warn(`${paint.yellow('left out')} ${settings} among its steps: --topology draws steps, --around keeps them`)
+  if (settings) notice('left out', `${settings} among its steps: --topology draws steps, --around keeps them`)
   return cluster
 }
 
@@ -195,7 +195,7 @@ export async function huntOnce(job: HuntJob, { out, json = false, typed = job.pl
   const about = { world: 'sim', platform, platformPath: typed, called: `hunt-${platform}`, startedAt } as const
   using directory = openDirectory(out, about)
   if (!json) for (const line of heading) print(line)
-  for (const why of threads.untried) warn(`${paint.yellow('untried')}  ${printableLine(why)}`)
+  for (const why of threads.untried) notice('untried', why)
   const ofRuns = { ...about, directory: out, code: threads.code }
   const early = new EarlyFinds(directory.path)
   if (isLong(job)) threads.onFind((found) => early.add(found, () => runOfFind(asDrawn(found), job.seed, ofRuns)))

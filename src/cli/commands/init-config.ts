@@ -16,8 +16,8 @@ import { printableLine } from '../../reporting/printable.ts'
 import type { ClusterText } from '../../schedule/cluster-text.ts'
 import { isServer } from '../../updates/engine/update-conf.ts'
 import { UsageError } from '../exit.ts'
+import { notice } from '../notice.ts'
 import { readWithBytes } from '../read-text.ts'
-import { paint, warn } from '../terminal.ts'
 import { type Provisioned, provisionedBy, together } from '../provisioning/embedded.ts'
 
 const NO_ZONE =
@@ -37,7 +37,7 @@ export function configuredBy(paths: readonly string[], hasWindow: boolean): Part
   const { files, zone: timeZone, isMember } = together(paths.map(read))
   const remarks = checkConfig(files).flatMap((checked) => checked.remarks.filter(isFault))
   refuse(remarks.filter(({ nature, says }) => nature === 'refused' && !(hasWindow && says.includes('REBOOT_WINDOW_'))))
-  for (const remark of remarks) if (!remark.nature) warn(`${paint.yellow('mind')} ${printableLine(wordsOf(remark))}`)
+  for (const remark of remarks) if (!remark.nature) notice('mind', wordsOf(remark))
   const { 'update.conf': confs, 'locksmithd.service': units, zincati } = Object.groupBy(files, ({ kind }) => kind)
   const cluster = {
     ...(timeZone !== undefined && !zincati && { timeZone }),
@@ -45,7 +45,7 @@ export function configuredBy(paths: readonly string[], hasWindow: boolean): Part
     ...(zincati && byZincati(zincati, timeZone)),
   }
   if (cluster.window !== undefined && cluster.timeZone === undefined && !hasWindow) {
-    warn(`${paint.yellow('mind')} ${NO_ZONE}`)
+    notice('mind', NO_ZONE)
   }
   return { ...cluster, ...(isMember && { membersAlike: true }) }
 }
@@ -60,12 +60,12 @@ function read(path: string): Provisioned<KnownFile> {
   const isMarked = /^(?:efbbbf|fffe|feff)/.test(bytes.toString('hex', 0, 3))
   // of the files that hold others only a cloud-config and Ignition's JSON reach the machine with their mark
   if (isMarked && (/^(?:#cloud-config|\s*\{)/.test(text) || known.some((file) => file.text === text)))
-    warn(`${paint.yellow('mind')} ${printableLine(path)}: ${MARKED}`)
+    notice('mind', `${path}: ${MARKED}`)
   if (known.length === 0) {
     throw new UsageError(`${path}: expected an update.conf or a TOML file of zincati, or a file that holds one`)
   }
   for (const { name } of files.filter((file) => confKind(file) === 'fleet.conf')) {
-    warn(`${paint.yellow('left out')} ${printableLine(name)}: ${OF_FLEETD}`)
+    notice('left out', `${name}: ${OF_FLEETD}`)
   }
   return { ...machine, files: known }
 }
@@ -79,11 +79,11 @@ function byUpdateConf(files: readonly KnownFile[] = [], dropIns: readonly KnownF
   const channel = isServer(server) && (named?.meant ?? group)
   if (named && channel && channel !== group) {
     const says = `is taken as it was meant: the cluster follows ${channel}`
-    warn(`${paint.yellow('mind')} ${printableLine(wordsOf({ ...named, says }))}`)
+    notice('mind', wordsOf({ ...named, says }))
   }
   if (lockGroup !== '' && lockGroup !== 'app') {
     const name = printableLine(JSON.stringify(lockGroup))
-    warn(`${paint.yellow('left out')} the reboot group ${name}: its machines are the group app, which you may rename`)
+    notice('left out', `the reboot group ${name}: its machines are the group app, which you may rename`)
   }
   return {
     channel,
@@ -100,7 +100,7 @@ function byZincati(files: readonly KnownFile[], ownZone: string | undefined): Pa
   const id = fixedId(readZincati(zincatiOrder(files).read))
   if (id) {
     const says = `sets identity.node_uuid, and in the cluster each machine has an id of its own: real ${ONE_SLOT}`
-    warn(`${paint.yellow('left out')} ${printableLine(wordsOf({ ...id, says }))}`)
+    notice('left out', wordsOf({ ...id, says }))
   }
   const timeZone = window && (window.zone ?? ownZone)
   return {

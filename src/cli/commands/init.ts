@@ -11,8 +11,9 @@ import { durationIn } from '../../schedule/duration-text.ts'
 import { EXIT, type ExitCode, UsageError } from '../exit.ts'
 import { writeText } from '../files.ts'
 import { windowsOfNoLength } from '../no-length.ts'
+import { notice } from '../notice.ts'
 import { readText, statOf } from '../read-text.ts'
-import { paint, print, warn } from '../terminal.ts'
+import { print } from '../terminal.ts'
 import { isYaml } from '../yaml.ts'
 import { holdsFiles } from '../provisioning/embedded.ts'
 import { configuredBy } from './init-config.ts'
@@ -74,7 +75,7 @@ export async function initCommand(configs: readonly string[], options: InitOptio
   const usual = Object.fromEntries(QUESTIONS.map(({ name, usual: text }) => [name, text]))
   const cluster = { ...(usual as unknown as ClusterText), ...known, ...answers }
   for (const remark of [...aboutItsWindow(cluster), ...(cluster.membersAlike ? [OF_MEMBERS] : [])]) {
-    warn(`${paint.yellow('mind')} ${remark}`)
+    notice('mind', remark)
   }
   await writeText(out, clusterText(cluster))
   if (configs.length > 0 && !cluster.membersAlike) print(OF_WORKERS)

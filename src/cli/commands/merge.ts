@@ -6,10 +6,10 @@ import type { Command } from 'commander'
 import { causeOf } from '../../invariants/fingerprint.ts'
 import { type Hunted, joinHunts, runOf } from '../../reporting/hunted.ts'
 import { unknownIn } from '../../reporting/missing.ts'
-import { printableLine } from '../../reporting/printable.ts'
 import type { HuntShare, RunResult } from '../../reporting/result.ts'
 import { endsIn, HuntsOverlap, joinShares, mismatchesIn, overlapsIn, unequalRunsIn } from '../../reporting/shares.ts'
 import { EXIT, exitOf, type ExitCode, UsageError } from '../exit.ts'
+import { notice } from '../notice.ts'
 import { FINDS, OF_A_RUN } from '../run-files.ts'
 import { writeHunt } from '../hunt-directory.ts'
 import { huntsIn } from '../hunting/hunts-in.ts'
@@ -59,7 +59,7 @@ export async function mergeCommand(given: readonly string[], { out, json = false
     ...stillUnread(read),
   ])
   for (const why of [...mismatchesIn(shares), ...overlapsIn(shares), ...unequal, ...inVain]) {
-    warn(`${paint.yellow('mind')}     ${printableLine(why)}`)
+    notice('mind', why)
   }
   const [first] = joined.runs
   if (!first) {

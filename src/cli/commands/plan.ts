@@ -18,10 +18,11 @@ import { CHANNEL_ORDER } from '../../updates/rollout/catalogue.ts'
 import { tuneForTrials } from '../../v8/flags.ts'
 import { EXIT, type ExitCode, UsageError } from '../exit.ts'
 import { Interrupt } from '../interrupt.ts'
+import { notice } from '../notice.ts'
 import { printPlan } from '../plan-words.ts'
 import { progress } from '../progress.ts'
 import { refuse } from '../slips.ts'
-import { paint, print, warn } from '../terminal.ts'
+import { print } from '../terminal.ts'
 import { remarksOn, settingsAmong, takenApart, withoutSteps, workloadOf } from '../topologies.ts'
 import { PlanThreads } from './plan-threads.ts'
 
@@ -125,16 +126,16 @@ async function settingOf(given: string | undefined, { members, workers, window, 
       ? ['--boot is not for machines that have boots of their own']
       : []),
   ]
-  for (const remark of remarks) warn(`${paint.yellow('mind')}     ${remark}`)
+  for (const remark of remarks) notice('mind', remark)
   const settings = settingsAmong(others)
-  if (settings) warn(`${paint.yellow('left out')} ${settings} among its steps: seatrial run goes by them`)
+  if (settings) notice('left out', `${settings} among its steps: seatrial run goes by them`)
   const workload = workloadOf(cluster, others)
   if (workload) {
     const why = 'a plan is of machines that run nothing, and does not say whether what they run stays up'
-    warn(`${paint.yellow('left out')} ${workload}: ${why}; seatrial hunt --topology ${given} and seatrial run try that`)
+    notice('left out', `${workload}: ${why}; seatrial hunt --topology ${given} and seatrial run try that`)
   }
   if (startsAt !== undefined)
-    warn(`${paint.yellow('left out')} startsAt: a plan is for a release at any time; seatrial run goes by it`)
+    notice('left out', 'startsAt: a plan is for a release at any time; seatrial run goes by it')
   return { topology, limits, policies, tuning }
 }
 

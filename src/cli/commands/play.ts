@@ -10,9 +10,10 @@ import { kinds } from '../../schedule/kinds.ts'
 import { fieldsBelow, type JsonSchema, jsonSchemaOf, schemasAt } from '../../schedule/schema-walk.ts'
 import { reachDirectly } from '../../worlds/docker/engine/direct.ts'
 import { EXIT, type ExitCode, UsageError } from '../exit.ts'
+import { notice } from '../notice.ts'
 import { ownPromises } from '../own-promises.ts'
 import { readText } from '../read-text.ts'
-import { paint, print, warn } from '../terminal.ts'
+import { print } from '../terminal.ts'
 import { UP_PORT } from './up-words.ts'
 
 export const playOptions = (command: Command): Command =>
@@ -61,7 +62,7 @@ function orderOf(step: string, fields: readonly string[], schema: JsonSchema): u
     refuseUnknown(step, name.replace(/\..*/, ''), schema)
     // a script may mean to overrule its defaults; a person may mean both
     if (read.some(([other, its]) => other === name && !isDeepStrictEqual(its, value)))
-      warn(`${paint.yellow('mind')} ${name} is given more than once: only its last value is played`)
+      notice('mind', `${name} is given more than once: only its last value is played`)
   }
   const nested = [...last].map(([name, value]) =>
     name.split('.').reduceRight((inner, part) => ({ [part]: inner }), value),

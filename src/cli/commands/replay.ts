@@ -5,6 +5,7 @@ import { basename, dirname, join } from 'node:path'
 import { printableLine } from '../../reporting/printable.ts'
 import { editIn, SCHEDULE } from '../edited-schedule.ts'
 import { type ExitCode, UsageError } from '../exit.ts'
+import { notice } from '../notice.ts'
 import { inRun, RECORD, runAt, startsAs } from '../run-files.ts'
 import { ownPromises } from '../own-promises.ts'
 import { compare, editNotPlayed, uncompared, whyNotAgain } from '../replayed.ts'
@@ -14,7 +15,7 @@ import { show } from '../show.ts'
 import { findIn } from '../stored-fields.ts'
 import { refuseWithoutItsPromises, restOfHunt } from '../stored-head.ts'
 import { platformBeside, platformOf, readRun, runBeside } from '../stored-run.ts'
-import { paint, print, warn } from '../terminal.ts'
+import { paint, print } from '../terminal.ts'
 import { warnOfUnexpected } from '../unexpected.ts'
 import { runFile, runSchedule, type RunOptions } from './run.ts'
 
@@ -49,7 +50,7 @@ export async function replayCommand(given: string, options: ReplayOptions): Prom
   if (!before) {
     const code = await runFile(schedule, { world: 'sim', ...options, ...on }, { isStored: true })
     const words = printableLine(uncompared(schedule, isEdited ? 'edited' : about ? 'beside' : 'alone', platform))
-    if (options.json === true) warn(`${paint.yellow('mind')}     ${words}`)
+    if (options.json === true) notice('mind', words)
     else say(words)
     return code
   }
@@ -63,8 +64,8 @@ export async function replayCommand(given: string, options: ReplayOptions): Prom
   // after the run: one that was written there has said where the edit is now
   const edited = editIn(runAt(path)) ? [printableLine(editNotPlayed(join(runAt(path), SCHEDULE)))] : []
   for (const line of [...edited, ...whyNotAgain(before, result, dirname(written.report))]) {
-    warn(`${paint.yellow('mind')}     ${line}`)
+    notice('mind', line)
   }
-  for (const line of rest) warn(`${paint.yellow('hunt')}     ${line}`)
+  for (const line of rest) notice('hunt', line)
   return code
 }

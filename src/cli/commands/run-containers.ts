@@ -11,7 +11,7 @@ import { unstarted } from '../../containers/trial/unstarted.ts'
 import { faultWords } from '../../containers/trial/words.ts'
 import { type ContainerFlags, refuseInReplay, refuseStrangers, type ReplayFlags } from '../containers/flags.ts'
 import { conclude } from '../containers/results.ts'
-import { ContainerDirectory, mind } from '../containers/directory.ts'
+import { ContainerDirectory } from '../containers/directory.ts'
 import { editIn, editNotPlayed } from '../containers/edited.ts'
 import { liveClock } from '../containers/live-clock.ts'
 import { otherShell, refuseWithoutItsServices } from '../containers/replayed.ts'
@@ -20,6 +20,7 @@ import type { ReadProject } from '../containers/shell.ts'
 import { folderOfRun, inFolder } from '../containers/typed-in.ts'
 import { EXIT, type ExitCode } from '../exit.ts'
 import { Interrupt } from '../interrupt.ts'
+import { notice } from '../notice.ts'
 import { readText } from '../read-text.ts'
 import { runId } from '../results.ts'
 import { progress } from '../progress.ts'
@@ -59,12 +60,12 @@ export async function replayContainers(file: string, options: RunContainersOptio
   const { schedule, verdict, compose, workload, profiles } = before
   const typedIn = folderOfRun(file, text, before)
   const read = await toldPlainly(undefined, () => inFolder(typedIn, () => projectOf(before, profiles)))
-  for (const line of otherShell(before, read.shell, ownVariables())) mind(line)
+  for (const line of otherShell(before, read.shell, ownVariables())) notice('mind', line)
   refuseWithoutItsServices(file, before, read.project)
   const folder = dirname(file)
   // one that is written there says where the edit is then
   const isWrittenThere = options.out !== undefined && resolve(options.out) === resolve(folder)
-  if (!isWrittenThere && editIn(folder)) mind(editNotPlayed(folder, before, typedIn))
+  if (!isWrittenThere && editIn(folder)) notice('mind', editNotPlayed(folder, before, typedIn))
   const is = await play(schedule, read, { ...options, compose, workload }, typedIn, before.earlier)
   const same = is === verdict ? `the same verdict as before (${is})` : `another verdict: was ${verdict}, is ${is}`
   if (options.json !== true) print(`${paint.dim('replay')}   ${same}`)

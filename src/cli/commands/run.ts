@@ -3,7 +3,6 @@
 import { join } from 'node:path'
 import type { Command } from 'commander'
 import { unusedPieces } from '../../harness/own/unused-pieces.ts'
-import { printableLine } from '../../reporting/printable.ts'
 import type { RunResult } from '../../reporting/result.ts'
 import type { Schedule } from '../../schedule/schedule.ts'
 import { withUnits } from '../../schedule/with-units.ts'
@@ -14,6 +13,7 @@ import { doubtsAbout } from '../doubts.ts'
 import { type ExitCode, UsageError } from '../exit.ts'
 import { readSchedule } from '../files.ts'
 import { Interrupt } from '../interrupt.ts'
+import { notice } from '../notice.ts'
 import { ownPromises } from '../own-promises.ts'
 import { loadPlatform } from '../platforms.ts'
 import { type RecordedRun, recordRun } from '../record-run.ts'
@@ -23,7 +23,6 @@ import { refuseTypos } from '../slips.ts'
 import { promiseLacking } from '../stored-head.ts'
 import { otherPlatform } from '../stored-run.ts'
 import { progress } from '../progress.ts'
-import { paint, warn } from '../terminal.ts'
 import { WITH_FLEET } from '../topologies.ts'
 import { warnOfUnexpected } from '../unexpected.ts'
 import { readUnits } from '../units-folder.ts'
@@ -58,8 +57,7 @@ export async function runFile(
   const own = await ownPromises()
   if (!isStored) {
     refuseTypos(file, schedule, own)
-    for (const doubt of doubtsAbout(read, schedule))
-      warn(`${paint.yellow('mind')}     ${printableLine(`${file}: ${doubt}`)}`)
+    for (const doubt of doubtsAbout(read, schedule)) notice('mind', `${file}: ${doubt}`)
   }
   const seeded = options.seed === undefined ? schedule : { ...schedule, seed: options.seed }
   const lacking = promiseLacking(join(runAt(file), 'result.json'), own)
@@ -67,8 +65,8 @@ export async function runFile(
   const { result, written } = await runSchedule(seeded, file, options)
   const code = show(result, written, options.json === true)
   warnOfUnexpected(result)
-  if (lacking !== undefined) warn(`${paint.yellow('mind')}     ${lacking}`)
-  if (other !== undefined) warn(`${paint.yellow('mind')}     ${printableLine(other)}`)
+  if (lacking !== undefined) notice('mind', lacking)
+  if (other !== undefined) notice('mind', other)
   return code
 }
 
@@ -82,8 +80,7 @@ export async function runSchedule(
   const { world, platform: platformPath, out } = options
   tuneForTrials()
   const platform = await loadPlatform(platformPath)
-  for (const why of unusedPieces(platform.platform, [schedule]))
-    warn(`${paint.yellow('untried')}  ${printableLine(why)}`)
+  for (const why of unusedPieces(platform.platform, [schedule])) notice('untried', why)
   using interrupt = new Interrupt()
   const line = progress(`running ${called} in ${world}`, options.json === true)
   try {

@@ -11,11 +11,12 @@ import { clock } from '../../reporting/time-words.ts'
 import type { Addresses } from '../../worlds/docker/trial/addresses.ts'
 import type { ExitCode } from '../exit.ts'
 import { Interrupt } from '../interrupt.ts'
+import { notice } from '../notice.ts'
 import { loadPlatform } from '../platforms.ts'
 import { recordRun } from '../record-run.ts'
 import { show } from '../show.ts'
 import { progress } from '../progress.ts'
-import { paint, print, warn } from '../terminal.ts'
+import { paint, print } from '../terminal.ts'
 import { listenOf } from './serving.ts'
 import { PACES, upCluster } from './up-cluster.ts'
 import { ControlServer } from './up-control-server.ts'
@@ -51,7 +52,7 @@ export async function upCommand(options: UpOptions): Promise<ExitCode> {
   const { listen, platform: platformPath, out } = options
   const platform = await loadPlatform(platformPath)
   const { schedule, first, leftOut, shut } = await upCluster(options.topology, options.pace)
-  for (const what of leftOut) warn(`${paint.yellow('left out')} ${what}`)
+  for (const what of leftOut) notice('left out', what)
   if (shut !== undefined) mind(shut)
   const orders = new Orders()
   for (const step of first) orders.add(step)
@@ -92,7 +93,7 @@ export async function upCommand(options: UpOptions): Promise<ExitCode> {
   }
 }
 
-const mind = (text: string): void => warn(`${paint.yellow('mind')}     ${text}`)
+const mind = (text: string): void => notice('mind', text)
 
 const lineOf = (event: Event, text = describeEvent(event)): string => `${paint.dim(clock(event.at))}  ${text}`
 

@@ -8,9 +8,10 @@ import { type ContainerResult, formatContainerResult } from '../../containers/tr
 import type { FaultSchedule } from '../../containers/trial/schedule.ts'
 import { containerPage } from '../../reporting/containers/page.ts'
 import { containerSummary } from '../../reporting/containers/summary.ts'
-import { printable, printableLine } from '../../reporting/printable.ts'
+import { printable } from '../../reporting/printable.ts'
 import { claim, writing } from '../claim.ts'
 import { KeptEdit, SCHEDULE } from '../edited-schedule.ts'
+import { notice } from '../notice.ts'
 import { beside, reasonOf, replaceFile } from '../replace-file.ts'
 import { paint, print, warn } from '../terminal.ts'
 import { editIn, says } from './edited.ts'
@@ -27,8 +28,6 @@ const FILES: Readonly<Record<string, (result: ContainerResult) => string>> = {
       .map(([service, text]) => `==> ${service} <==\n${text.trimEnd()}\n`)
       .join('\n'),
 }
-
-export const mind = (line: string): void => warn(`${paint.yellow('mind')}     ${printableLine(line)}`)
 
 export class ContainerDirectory implements Disposable {
   readonly path: string
@@ -48,7 +47,7 @@ export class ContainerDirectory implements Disposable {
     } finally {
       const file = join(path, SCHEDULE)
       if (existsSync(file)) kept?.drop()
-      else if (kept) mind(`${file}: was edited, and not played; it is kept as ${kept.path}`)
+      else if (kept) notice('mind', `${file}: was edited, and not played; it is kept as ${kept.path}`)
     }
   }
 

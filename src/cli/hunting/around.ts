@@ -7,6 +7,7 @@ import { count } from '../../reporting/time-words.ts'
 import type { Schedule } from '../../schedule/schedule.ts'
 import { UsageError } from '../exit.ts'
 import { readSchedule } from '../files.ts'
+import { notice } from '../notice.ts'
 import { ownPromises } from '../own-promises.ts'
 import { statOf } from '../read-text.ts'
 import { reasonOf } from '../replace-file.ts'
@@ -14,7 +15,6 @@ import { filesOfRunIn, runAt, SCHEDULES, startsAs } from '../run-files.ts'
 import { refuseTypos } from '../slips.ts'
 import { refuseWithoutItsPromises } from '../stored-head.ts'
 import { platformOf, readRun } from '../stored-run.ts'
-import { paint, warn } from '../terminal.ts'
 import { isYaml } from '../yaml.ts'
 
 export interface Around {
@@ -59,7 +59,7 @@ function schedulesAt(named: string, seen = new Set<string>()): readonly string[]
   if (seen.has(place)) return [] // links may lead round in circles
   seen.add(place)
   if (startsAs(join(path, 'result.json'), 'container-result')) {
-    warn(`${paint.yellow('left out')} ${printableLine(path)}, which is a run of services`)
+    notice('left out', `${path}, which is a run of services`)
     return []
   }
   const isRun = filesOfRunIn(path).length > 0

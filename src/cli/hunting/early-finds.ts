@@ -2,13 +2,12 @@
 // was drawn: somebody can begin with it, and a hunt that is killed has not lost it.
 
 import { join } from 'node:path'
-import { printableLine } from '../../reporting/printable.ts'
 import type { RunResult } from '../../reporting/result.ts'
 import { clearFind } from '../claim.ts'
 import { writeFind } from '../hunt-directory.ts'
+import { notice } from '../notice.ts'
 import { replayIn } from '../results.ts'
 import { EARLY, FINDS } from '../run-files.ts'
-import { paint, warn } from '../terminal.ts'
 import { MOST_SHRUNK } from './catch.ts'
 import type { Found, HuntJob } from './thread.ts'
 
@@ -51,6 +50,6 @@ export class EarlyFinds {
     const [why] = (await writeFind(path, result)).values()
     const where =
       why === undefined ? `until the hunt ends: ${replayIn(path, result)}` : `it cannot be kept yet (${why})`
-    warn(`${paint.red('so far')}   ${what}; ${printableLine(where)}`)
+    notice('so far', `${what}; ${where}`)
   }
 }

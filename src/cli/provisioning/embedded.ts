@@ -4,10 +4,9 @@
 import { basename } from 'node:path'
 import { isScalar } from 'yaml'
 import type { GivenFile } from '../../machine/conf/kind.ts'
-import { printableLine } from '../../reporting/printable.ts'
 import type { ConfFile } from '../../updates/engine/update-conf-text.ts'
 import { UsageError } from '../exit.ts'
-import { paint, warn } from '../terminal.ts'
+import { notice } from '../notice.ts'
 import { documentOf } from '../yaml.ts'
 import { CONFIG, type Config } from './config.ts'
 import { startsEtcd } from './etcd.ts'
@@ -70,10 +69,9 @@ export function provisionedBy(file: ConfFile, isStrict = false): Provisioned {
     }
     if (inner.ignored !== undefined) {
       if (isStrict) throw new UsageError(inner.ignored)
-      warn(`${paint.yellow('mind')} ${printableLine(file.name)}: is taken as it was meant, but ${inner.ignored}`)
+      notice('mind', `${file.name}: is taken as it was meant, but ${inner.ignored}`)
     }
-    for (const what of inner.leftOut)
-      warn(`${paint.yellow('left out')} ${printableLine(`${file.name}: ${what}, which may overrule this`)}`)
+    for (const what of inner.leftOut) notice('left out', `${file.name}: ${what}, which may overrule this`)
     return inner
   } catch (cause) {
     throw cause instanceof UsageError ? new UsageError(`${file.name}: ${cause.message}`, { cause }) : cause

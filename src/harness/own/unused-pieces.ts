@@ -8,7 +8,7 @@ import type { ScheduleOptions } from '../../schedule/arbitrary.ts'
 import { NO_FLEET } from './pieces.ts'
 
 /** The cluster of a schedule or of a hunt, or else what a hunt's clusters are drawn with. */
-type Clusters = Pick<ScheduleOptions, 'topology' | 'updates' | 'fleet'>
+export type Clusters = Pick<ScheduleOptions, 'topology' | 'updates' | 'fleet'>
 
 interface Need {
   readonly isMetBy: (topology: Topology) => boolean
