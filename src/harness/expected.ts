@@ -39,6 +39,7 @@ export function expectedOf({ topology, steps, expect }: Schedule): Expected {
     revokes: byNumber(steps, (step) =>
       step.do === 'revoke-leases' ? registeredAs(topology, step.machine) : undefined,
     ),
+    reboots: byNumber(steps, (step) => (step.do === 'ask-reboot' ? step.machine : undefined)),
     removes: byNumber(steps, (step) => (step.do === 'remove-machine' ? step.machine : undefined)),
     configures: givenConfs(steps),
   }

@@ -126,7 +126,7 @@ describe('units are at rest', () => {
     [
       'before one that was killed by its fence is started again',
       fenced().states(DB, 'm0', failed(true)),
-      'db.service was killed on m0, and not started again',
+      'db.service was killed when m0 gave its units up, and not started again',
     ],
     [
       'before a machine that came back soon has run its unit again',
@@ -171,7 +171,7 @@ describe('units are at rest', () => {
     [
       'before a replaced file lies there',
       running().down(DB, 'm0').replace(DB, service('Conflicts=x.service')).place(DB, 'm0'),
-      'db.service is not loaded on m0',
+      'db.service is not loaded on m0 from the file that it has now',
     ],
     ['while nobody leads', leaderless(running()), 'no engine leads'],
     ['while a machine is not in the registry', running().expire('m1'), 'm1 is not in the registry'],

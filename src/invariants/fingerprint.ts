@@ -4,6 +4,8 @@
 
 import type { Event } from '../history/event.ts'
 import type { InvariantVerdict, Judgement } from './verdict.ts'
+import { minorityTolerated } from './fleet/minority-tolerated.ts'
+import { unitsAtOnce } from './fleet/units-at-once.ts'
 import { etcdQuorum } from './locks/etcd-quorum.ts'
 import { neverAllRebooting } from './locks/never-all-rebooting.ts'
 import { rebootLimit } from './locks/reboot-limit.ts'
@@ -14,6 +16,9 @@ import { updatesArrive } from './updates/updates-arrive.ts'
 const CONSEQUENCES = new Set(
   [neverAllRebooting, etcdQuorum, rebootLimit, machinesComeUp, updatesArrive].map(({ id }) => id),
 )
+
+/** They break at a moment, as safety does, but by what has not come about until then. */
+const DEADLINES = new Set([unitsAtOnce, minorityTolerated].map(({ id }) => id))
 
 export interface Cause {
   /** Of the promises that are broken the one that is nearest to the cause. */
@@ -33,8 +38,8 @@ export function causeOf({ invariants }: Judgement, events: readonly Event[], inv
 }
 
 /** Where something has not come about, the events only say since when: they are the fault's, and not the bug's. */
-function evidence({ nature, verdict }: InvariantVerdict, events: readonly Event[]): readonly string[] {
-  if (verdict.kind !== 'violated' || nature === 'liveness') return []
+function evidence({ id, nature, verdict }: InvariantVerdict, events: readonly Event[]): readonly string[] {
+  if (verdict.kind !== 'violated' || nature === 'liveness' || DEADLINES.has(id)) return []
   const named = new Set(verdict.violation.events)
   const kinds = new Set(events.flatMap((event) => (named.has(event.id) ? [kindOf(event)] : [])))
   return kinds.size === 0 ? [] : [[...kinds].toSorted().join(', ')]

@@ -36,7 +36,7 @@ export function eventSince(
   const state = new FleetState(topology)
   let since: Event | undefined
   for (const event of events) {
-    if (state.see(event)) since = isSo(state, event) ? (since ?? event) : undefined
+    if (state.see(event) || event.kind === 'machine.off') since = isSo(state, event) ? (since ?? event) : undefined
   }
   return since
 }

@@ -94,7 +94,12 @@ export const fleetGoals: readonly Goal[] = [
       eventsOf(view, 'fleet.joined').find((joined) => {
         const { machine, at } = joined
         const off = offOf(view, machine).lastBefore(at)
-        return off !== undefined && at - off.at < leastLeftMs(view) && wasPresent(view, machine, off.at)
+        return (
+          off !== undefined &&
+          off.why !== 'reboot' &&
+          at - off.at < leastLeftMs(view) &&
+          wasPresent(view, machine, off.at)
+        )
       }),
   },
 ]

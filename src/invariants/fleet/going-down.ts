@@ -33,6 +33,8 @@ export function isDisturbed(view: View, { machine, started }: Reboot, until: num
   if (!isCalm(view, from - view.tuning.callTimeoutMs, from - 1)) return true
   return eventsAmong(view, ...MAY_DISTURB).some((event) => {
     if (onlyLooks(view, event)) return false
+    // the request for this reboot is nothing else
+    if (event.kind === 'step.applied' && view.expected.reboots.get(event.step) === machine) return false
     // a fault takes hold a moment before it is told
     const at = event.kind === 'step.applied' ? event.at - CLOCK_SLACK_MS : event.at
     return event.at >= from && at < until && !('machine' in event && event.machine === machine)

@@ -18,7 +18,7 @@ function denied(story: FleetStory, meanwhile: (story: FleetStory) => unknown = (
 
 describe('known-everywhere', () => {
   test('is violated by a machine that does not know of a unit', () => {
-    breaks(denied(made()), 'known-everywhere', /^m1\.1 said at 00:01\.1 that there is no db\.service, which was there/)
+    breaks(denied(made()), 'known-everywhere', /^m1 said at 00:01\.1 that there is no db\.service, which was there/)
   })
 
   test.each<[string, FleetStory]>([

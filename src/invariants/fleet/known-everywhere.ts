@@ -1,7 +1,9 @@
+import { jobKey } from '../../fleet/registry/keys.ts'
 import { CLOCK_SLACK_MS, heardBy } from '../history/clock-slack.ts'
 import { each, type Invariant } from '../invariant.ts'
 import { eventsOf } from '../history/kinds.ts'
 import { clock } from '../history/clock.ts'
+import { toldBy } from '../history/told-by.ts'
 import { versionsDuring } from './registry-history.ts'
 
 /**
@@ -23,8 +25,9 @@ export const knownEverywhere: Invariant = {
       const first = known.at(0)
       if (first === undefined || first.at > from || known.some(({ snapshot }) => !snapshot.jobs.has(unit)))
         return undefined
-      const says = `${denied.source} said at ${clock(at)} that there is no ${unit}, which was there since before it was asked.`
-      return { says, at, events: [denied.id] }
+      const made = view.writes.findLast((write) => write.key === jobKey(unit, 'object') && write.at <= from)
+      const says = `${toldBy(denied)} said at ${clock(at)} that there is no ${unit}, which was there when it read the request at ${clock(askedAt)}.`
+      return { says, at, events: [...(made ? [made.id] : []), denied.id] }
     })
   },
 }

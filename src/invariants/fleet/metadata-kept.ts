@@ -28,7 +28,7 @@ export const metadataKept: Invariant = {
   cases: 'change',
   judge: (view) =>
     each(changesIn(view), (change) => {
-      const { machine, id, key, value, answered } = change
+      const { machine, id, key, value, askedAt, answered } = change
       const until = setAgainAt(view, change)
       const from = heardBy(view, answered.at) // the history may tell of the write a call later
       if (until < from) return undefined
@@ -38,7 +38,14 @@ export const metadataKept: Invariant = {
       if (wrong === undefined) return undefined
       const [asked, is] = [value, wrong.metadata.get(key) ?? null].map((text) => (text === null ? 'none' : `"${text}"`))
       const says = `The metadata ${key} of ${machine} was to be ${asked} from ${clock(answered.at)} on, and the registry had ${is} afterwards.`
-      return { says, at: answered.at, events: [answered.id] }
+      const lost = view.writes.find(
+        (write) =>
+          write.kind === 'store.deleted' &&
+          write.key === metadataKey(id, key) &&
+          askedAt <= write.at &&
+          write.at <= until,
+      )
+      return { says, at: answered.at, events: [answered.id, ...(lost ? [lost.id] : [])] }
     }),
 }
 

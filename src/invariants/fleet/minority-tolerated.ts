@@ -29,10 +29,10 @@ function during(view: View, { machine, what, began, isAlone }: Outage): Counted 
   const only = `only ${PART[what]}${machine} was out, since ${clock(began.at)}`
   const requests = requestsWhile(view, (from, until, asked) => asked.every((id) => id !== lost) && isAlone(from, until))
   return both(
-    each(quietMoments(view, isAlone, lost), ({ event: { at, id }, since, pending }) => {
+    each(quietMoments(view, isAlone, lost), ({ event: { at }, since, last, pending }) => {
       if (pending === undefined) return undefined
       const says = `${pending}, and nothing had happened to that end since ${clock(since)}, though ${only}.`
-      return { says, at, events: [began.id, id] }
+      return { says, at, events: [began.id, last.id] }
     }),
     () => each(requests, (request) => unexcused(view, request, only)),
   )

@@ -111,7 +111,8 @@ function pendingFor(
   { isCalled, lacks, isKeptOut, isBehindRestart, mayWait }: Circumstances,
 ): string | undefined {
   const { name, hash, requirements } = unit
-  if (state === undefined || state.hash !== hash) return `${name} is not loaded on ${id}`
+  if (state === undefined) return `${name} is not loaded on ${id}`
+  if (state.hash !== hash) return `${name} is not loaded on ${id} from the file that it has now`
   if (targetState === 'loaded' && isCalled) return undefined // it comes and goes with others, or whenever its timer says
   if (isCalled && state.active === 'activating' && processes.hasStartedOnce(id, name)) return undefined // so does one that has run
   if (isStartingOrStopping(state)) return `${name} is ${state.active} on ${id}`
@@ -123,7 +124,8 @@ function pendingFor(
   if (isBehindRestart && isAtRest(state)) return undefined
   if (mayWait && isAtRest(state) && records.of(id, name)?.early === true) return `${name} waits for its start on ${id}`
   if (isAtRest(state) && hasHadItsTurn(records, state) && conditionOf(unit) !== undefined) return undefined
-  if (isAtRest(state) && processes.isFenced(id, name)) return `${name} was killed on ${id}, and not started again`
+  if (isAtRest(state) && processes.isFenced(id, name))
+    return `${name} was killed when ${id} gave its units up, and not started again`
   if (!isUnusable(state) && isAtRest(state) && !wasRefused(records, state)) {
     const givesWay = tiesOf(unit).follows.length > 0 || rivals.has(name)
     // it may have been stopped for another before it had a main process

@@ -20,6 +20,8 @@ export interface QuietMoment {
   readonly event: Event
   /** When the last thing had happened in the fleet. */
   readonly since: number
+  /** That thing. */
+  readonly last: Event
   readonly registry: Snapshot
   /** What is still to happen, as half a sentence; undefined: nothing. */
   readonly pending: string | undefined
@@ -55,6 +57,7 @@ export function quietMoments(
   const off = new Set<MachineId>(view.topology.machines.flatMap(({ id, spare }) => (spare === true ? [id] : [])))
   const moments: QuietMoment[] = []
   let [since, isSeen] = [0, false]
+  let last: Event | undefined
   for (const event of view.events) {
     if (event.kind === 'phase' && event.phase === 'settle') break
     if (!isSeen && hadItsTime(since, event.at) && !state.hasJobUnderWay) {
@@ -64,11 +67,12 @@ export function quietMoments(
       const pending =
         state.firstPending((machine) => machine === lost || off.has(machine)) ?? misplaced(view, snapshot, state)
       const [mismatch] = state.mismatches()
-      if (moments.push({ event, since, registry: snapshot, pending, mismatch }) === MOST_LOOKS) break
+      if (moments.push({ event, since, last: last ?? event, registry: snapshot, pending, mismatch }) === MOST_LOOKS)
+        break
     }
     if (event.kind === 'machine.on') off.delete(event.machine)
     registry.at = event.at
-    if (state.see(event)) [since, isSeen] = [event.at, false]
+    if (state.see(event)) [last, since, isSeen] = [event, event.at, false]
   }
   return moments
 }

@@ -54,7 +54,7 @@ export const replicasAvailable: Invariant = {
       if (together.length <= limit) continue
       const units = together.map(({ unit, from }) => `${unit} (since ${clock(from)})`)
       return violated({
-        says: `Reboots had taken down ${together.length} instances of ${outage.template} at once: ${units.join(' and ')}, limit ${limit}.${adviceFor(together)}${whyNotBack(view, together, outage.from)}`,
+        says: `Reboots had taken down ${together.length} instances of ${outage.template} at once: ${units.join(' and ')}, limit ${limit}.${adviceFor(view, together, outages)}${whyNotBack(view, together, outage.from)}`,
         at: outage.from,
         events: together.map(({ reboot }) => reboot.started.id),
       })
@@ -77,13 +77,30 @@ const spansBy = <T extends Pick<Serving, 'from' | 'until'>>(
 }
 
 /** What keeps instances apart that went down with one machine. */
-function adviceFor(together: readonly Outage[]): string {
+function adviceFor(view: View, together: readonly Outage[], all: readonly Outage[]): string {
   const [shared] = [...Map.groupBy(together, ({ reboot }) => reboot.machine)].filter(
     ([, outages]) => outages.length > 1,
   )
-  if (shared === undefined) return ''
-  const [machine, { length, [0]: first }] = shared
-  return ` ${length} of them shared ${machine}: Conflicts=${first?.template.replace('@', '@*')} keeps each on a machine of its own.`
+  const [first] = shared?.[1] ?? []
+  if (shared === undefined || first === undefined) return ''
+  const { reboot, template } = first
+  const [machine, { length }] = shared
+  // the limit is passed before the last of them is down
+  const later = all.filter((other) => other.reboot === reboot && other.template === template).length - length
+  const places = placesFor(view, first)
+  const lack = places < length + later ? `, but only ${places} can take them` : ''
+  return ` ${length} of them${later > 0 ? ` and ${later} more` : ''} shared ${machine}: Conflicts=${template.replace('@', '@*')} keeps each on a machine of its own${lack}.`
+}
+
+/** How many machines have the metadata that it requires, also among those that are away. */
+function placesFor(view: View, { unit, reboot }: Outage): number {
+  const registry = registryAsOf(view, reboot.started.at)
+  const file = registry?.jobs.get(unit)?.unit
+  return view.topology.machines.filter(({ id, fleet }) => {
+    if (fleet === undefined) return false
+    const metadata = registry?.machines.get(fleet.id ?? id)?.metadata ?? new Map(Object.entries(fleet.metadata))
+    return file === undefined || hasItsMetadata(file.requirements, metadata)
+  }).length
 }
 
 /** Why an instance was still down at that moment, though the boot of the machine that took it down was good. */

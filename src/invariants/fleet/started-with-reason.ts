@@ -74,7 +74,10 @@ function hasNewDaemon(view: View, rerun: Rerun): boolean {
   const { ended, again, file, id } = rerun
   const { callTimeoutMs } = view.tuning
   const daemon = daemonsOf(view, again.machine).lastUntil(heardBy(view, again.up.at))
-  if (daemon === undefined || daemon.at < startBegan(view, rerun) - callTimeoutMs) return false
+  const began = startBegan(view, rerun)
+  if (daemon === undefined || daemon.at < began - callTimeoutMs) return false
+  // no daemon before it can have begun that start
+  if (daemon.at < began && daemonsOf(view, again.machine).lastBefore(daemon.at) === undefined) return false
   return !claimsOn(view, placeOf({ unit: file.name, machine: id })).hasBetween(daemon.at, ended.end.at - callTimeoutMs)
 }
 

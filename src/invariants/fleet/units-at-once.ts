@@ -14,10 +14,10 @@ export const unitsAtOnce: Invariant = {
   nature: 'safety',
   cases: 'quiet moment',
   judge: (view) =>
-    each(quietMomentsOf(view), ({ event: { at, id }, since, registry, pending }) => {
+    each(quietMomentsOf(view), ({ event: { at }, since, last, registry, pending }) => {
       const why = pending ?? heldBack(view, registry, since)
       if (why === undefined) return undefined
       const says = `${why}, and nothing had happened to that end since ${clock(since)}, though nothing disturbed the cluster.`
-      return { says, at, events: [id] }
+      return { says, at, events: [last.id] }
     }),
 }

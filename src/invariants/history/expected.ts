@@ -105,6 +105,8 @@ export interface Expected {
   readonly lingersMs: ReadonlyMap<number, number>
   /** The id in fleet's registry of the machine whose leases a step ends, by the step's number. */
   readonly revokes: ReadonlyMap<number, MachineId>
+  /** The machine that a step asks to reboot, by the step's number. */
+  readonly reboots: ReadonlyMap<number, MachineId>
   /** The machine that a step shuts down for good, by the step's number. */
   readonly removes: ReadonlyMap<number, MachineId>
   /** What operators configure machines with, by the step's number. Undefined: nobody knows. */
@@ -129,6 +131,7 @@ export const NOTHING_EXPECTED: Expected = {
   slowWatches: new Map(),
   lingersMs: new Map(),
   revokes: new Map(),
+  reboots: new Map(),
   removes: new Map(),
   configures: undefined,
 }
