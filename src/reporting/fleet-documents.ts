@@ -1,7 +1,7 @@
 // fleet's records in the store, in short words.
 
 import { decodeJob, decodeLeader, decodeMachine, decodeUnitState } from '../fleet/registry/codecs.ts'
-import type { JobPart } from '../fleet/registry/keys.ts'
+import { type JobPart, STATES } from '../fleet/registry/keys.ts'
 import { type KeySubject, parseKey } from '../fleet/registry/parse-key.ts'
 import { parseUnitFile } from '../fleet/unit-file/parse.ts'
 
@@ -11,12 +11,18 @@ const FLEETS_OWN = 'X-Fleet'
 /** What a record says; undefined where the key is none of fleet's. */
 export function fleetRecordWords(key: string, record: string): string | undefined {
   const subject = parseKey(key)
-  if (subject === undefined) return undefined
+  if (subject === undefined) return writerWords(key)
   try {
     return putWords(subject, key, record)
   } catch {
     return `fleet's record ${key} is unreadable: ${record}` // whatever is wrong with it, the record itself is shown
   }
+}
+
+/** The key of `stateWriterKey`, which has no value. */
+function writerWords(key: string): string | undefined {
+  const machine = key.startsWith(STATES) ? key.slice(STATES.length) : ''
+  return /^[^/]+$/.test(machine) ? `${machine} begins to write the states of its units anew` : undefined
 }
 
 /** What it means that a record is gone; undefined where the key is none of fleet's. */

@@ -46,6 +46,7 @@ export function joinHunts(hunts: readonly Hunted[], lost: readonly string[] = []
   const told = undecided.filter((one) => one && runs.some(({ judgement }) => restsOnTheShortest(judgement, one.why)))
   const shortestUndecided = shortestOf(told) ?? shortestOf(undecided)
   const missing = [...new Set([...lost, ...lostBefore, ...counted.flatMap(failuresIn), ...missingOf(shares)])]
+  const caveats = [...new Set(counted.flatMap(({ hunt }) => hunt.caveats ?? []))].toSorted()
   return {
     runs,
     hunt: {
@@ -66,6 +67,7 @@ export function joinHunts(hunts: readonly Hunted[], lost: readonly string[] = []
       finds: findsOf(runs),
       shares,
       ...(missing.length === 0 ? {} : { missing }),
+      ...(caveats.length > 0 && { caveats }),
     },
   }
 }

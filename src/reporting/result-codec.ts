@@ -92,6 +92,7 @@ const hunt = z.object({
   covered: z.object({ steps: z.number(), situations: z.number() }).exactOptional(),
   shares: z.array(share).exactOptional(),
   missing: ids.exactOptional(),
+  caveats: z.array(z.string()).exactOptional(),
 })
 
 const origin = z.object({

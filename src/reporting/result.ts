@@ -98,6 +98,8 @@ export interface HuntSummary {
   readonly shares?: readonly HuntShare[]
   /** What should have been looked at too and was not, a few words each: then nothing is said to have held. */
   readonly missing?: readonly string[]
+  /** What the cluster or its units allow or leave untried, whatever the verdict: a line each. Absent: nothing, or an older version hunted. */
+  readonly caveats?: readonly string[]
 }
 
 export interface RunResult {

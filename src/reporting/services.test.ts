@@ -36,6 +36,18 @@ describe('a service', () => {
     expect(words(until(begun(), 20_000))).toEqual(['web@.service: 2 of 2 answered all the time'])
   })
 
+  test('that took most of the run to come up', () => {
+    expect(words(until(begun(), 12_000))).toEqual(['web@.service: 2 of 2 answered all the time from 00:10.000 on'])
+  })
+
+  test('of which one never has a place, and the others are away together', () => {
+    const fleet = begun()
+    fleet.submit(0, 'web@3.service', FILE)
+    fleet.silent(12_000, ONE, 'm0')
+    fleet.silent(12_000, TWO, 'm1')
+    expect(words(until(fleet, 20_000))).toEqual(['web@.service: at most 2 of 3 answered, at times none'])
+  })
+
   test('of which one is silent for a tenth of that time', () => {
     const fleet = begun()
     fleet.silent(12_000, ONE, 'm0')

@@ -4,7 +4,7 @@ import type { Event, MachineId } from '../history/event.ts'
 import { Spans } from '../invariants/history/spans.ts'
 import { Timeline } from '../invariants/history/timeline.ts'
 import { type Presence, serviceOf, type AvailableSpan } from './presence.ts'
-import { count, spell } from './time-words.ts'
+import { clock, count, spell } from './time-words.ts'
 import { gapsIn, joined } from './unit-gaps.ts'
 
 export interface Service {
@@ -17,11 +17,15 @@ export interface Service {
   readonly wanted: number
   /** The most that were there at once. */
   readonly most: number
+  /** At some time none was there, after some had been. */
+  readonly wasAway: boolean
   /** Since all were there for the first time; undefined: they never were. */
   readonly since?: {
     /** In which part of the time that followed all were there, from 0 to 1. */
     readonly share: number
     readonly fewest: number
+    /** When that was. Absent: most of the time in which they were to run came after it. */
+    readonly late?: number
   }
 }
 
@@ -43,15 +47,18 @@ export function servicesOf(presences: readonly Presence[], end: number): readonl
 const spansOf = ({ life, answers, there }: Presence): readonly AvailableSpan[] =>
   answers ? there : there.flatMap((copy) => life.silences.without(copy))
 
-function timesOf(instances: readonly Presence[], end: number): Pick<Service, 'wanted' | 'most' | 'since'> {
+function timesOf(instances: readonly Presence[], end: number): Pick<Service, 'wanted' | 'most' | 'wasAway' | 'since'> {
   let [wanted, missing, before] = [0, 0, 0]
   let [mostWanted, most, fewest, all, whole] = [0, 0, Infinity, 0, 0]
+  let [wasAway, waitedMs, upAt] = [false, 0, 0]
   for (const [at, change] of changesOf(instances, end)) {
     if (at > before && wanted > 0) {
       const there = wanted - missing
       mostWanted = Math.max(mostWanted, wanted)
       most = Math.max(most, there)
-      if (missing === 0 || whole > 0) {
+      wasAway ||= there === 0 && most > 0
+      if (missing > 0 && whole === 0) [waitedMs, upAt] = [waitedMs + at - before, at]
+      else {
         all += at - before
         if (missing === 0) whole += at - before
         fewest = Math.min(fewest, there)
@@ -61,7 +68,8 @@ function timesOf(instances: readonly Presence[], end: number): Pick<Service, 'wa
     missing += change.missing
     before = at
   }
-  return { wanted: mostWanted, most, ...(whole === 0 ? {} : { since: { share: whole / all, fewest } }) }
+  const since = { share: whole / all, fewest, ...(waitedMs > all && { late: upAt }) }
+  return { wanted: mostWanted, most, wasAway, ...(whole > 0 && { since }) }
 }
 
 interface Change {
@@ -91,13 +99,15 @@ function changesOf(instances: readonly Presence[], end: number): readonly (reado
 }
 
 /** `2 of 2 answered 98.7 % of the time, never fewer than 1` */
-export function serviceWords({ answers, stuck, wanted, most, since }: Service): string {
+export function serviceWords({ answers, stuck, wanted, most, wasAway, since }: Service): string {
   const did = answers ? 'answered' : stuck && since === undefined ? 'came up' : 'ran'
-  if (since === undefined) return most === 0 ? `none of ${wanted} ever ${did}` : `at most ${most} of ${wanted} ${did}`
-  const { share, fewest } = since
-  if (share === 1) return `${wanted} of ${wanted} ${did} all the time`
+  if (most === 0) return `none of ${wanted} ever ${did}`
+  if (since === undefined) return `at most ${most} of ${wanted} ${did}${wasAway ? ', at times none' : ''}`
+  const { share, fewest, late } = since
+  const time = late === undefined ? 'the time' : `the time from ${clock(late)} on`
+  if (share === 1) return `${wanted} of ${wanted} ${did} all ${time}`
   const percent = Math.floor(share * 1000) / 10
-  return `${wanted} of ${wanted} ${did} ${percent} % of the time, ${fewest === 0 ? 'at times none' : `never fewer than ${fewest}`}`
+  return `${wanted} of ${wanted} ${did} ${percent} % of ${time}, ${fewest === 0 ? 'at times none' : `never fewer than ${fewest}`}`
 }
 
 /** After a machine began to reboot, until all units that had been there on it were there again, on whichever machine. */

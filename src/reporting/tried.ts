@@ -80,7 +80,7 @@ function unitWords({ events }: RunResult): string | undefined {
   const there = wanted.filter(({ life, there: spans }) =>
     atEnd.length > 0 && !life.isDone ? spans.some(({ to }) => to === undefined) : spans.length > 0,
   )
-  const away = servicesOf(wanted, events.at(-1)?.at ?? 0).filter(({ since }) => since?.fewest === 0)
+  const away = servicesOf(wanted, events.at(-1)?.at ?? 0).filter(({ wasAway }) => wasAway)
   const [first] = away
   const none = first === undefined ? '' : away.length === 1 ? first.name : count(away.length, 'service')
   return `${there.length} of ${count(wanted.length, 'unit')} ${didWhat(wanted, there)}${none && `, at times none of ${none}`}`

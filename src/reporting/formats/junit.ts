@@ -3,7 +3,6 @@
 
 import { XMLBuilder } from 'fast-xml-parser'
 import type { InvariantVerdict } from '../../invariants/verdict.ts'
-import { calendarWords } from '../calendar-words.ts'
 import { chosenSteps, gapWords } from '../chosen-steps.ts'
 import { durationsOf, durationWords } from '../durations.ts'
 import { describeEvent } from '../event-words.ts'
@@ -12,6 +11,7 @@ import { brokeElsewhere, casesOf, casesWords } from '../judged.ts'
 import { findWords, otherFinds } from '../other-finds.ts'
 import { printable, printableLine, shortened } from '../printable.ts'
 import type { RunResult } from '../result.ts'
+import { settingWords } from '../setting-words.ts'
 import { cutShortWords, type StepOutcome } from '../steps.ts'
 import { clock } from '../time-words.ts'
 import { unitNotes } from '../unit-notes.ts'
@@ -158,7 +158,7 @@ function trouble(result: RunResult, type: string, says: string, violation: Repor
 
 const steps = (result: RunResult): string =>
   [
-    ...calendarWords(result),
+    ...settingWords(result),
     ...chosenSteps(result, MOST_STEPS).map((step) => (typeof step === 'number' ? gapWords(step) : stepLine(step))),
   ].join('\n')
 

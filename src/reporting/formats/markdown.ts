@@ -1,7 +1,6 @@
 // For a CI job's summary or a comment on a pull request: what broke, by which promise, through which steps, and the one
 // command that shows it again. What held is a number.
 
-import { calendarWords } from '../calendar-words.ts'
 import { chosenSteps, gapWords } from '../chosen-steps.ts'
 import { durationWords, shrunkWords } from '../durations.ts'
 import { describeEvent } from '../event-words.ts'
@@ -9,6 +8,7 @@ import { headline, VERDICT_SIGNS, VERDICT_WORDS } from '../headline.ts'
 import { casesWords, heldIn, NOTHING } from '../judged.ts'
 import { findsWords, otherFinds } from '../other-finds.ts'
 import type { RunResult } from '../result.ts'
+import { settingWords } from '../setting-words.ts'
 import { outcomeWords } from '../steps.ts'
 import { capital, clock, count } from '../time-words.ts'
 import { unitNotes } from '../unit-notes.ts'
@@ -34,6 +34,7 @@ function renderMarkdown(result: RunResult): string {
   const broken = violations(result)
   const blocks: readonly (readonly string[])[] = [
     opening(result),
+    (result.hunt?.caveats ?? []).map((caveat) => `- **Mind:** ${plain(caveat)}`),
     verdicts(result),
     others(result),
     schedule(result),
@@ -105,11 +106,12 @@ function onHowMuch(result: RunResult): readonly string[] {
 
 function schedule(result: RunResult): readonly string[] {
   const shown = chosenSteps(result, result.judgement.verdict === 'holds' ? MOST_STEPS.brief : MOST_STEPS.full)
-  if (shown.length === 0) return []
+  const setting = settingWords(result)
+  if (shown.length + setting.length === 0) return []
   return [
     '### Schedule',
     '',
-    ...calendarWords(result).flatMap((words) => [plain(words), '']),
+    ...setting.flatMap((words) => [plain(words), '']),
     ...shown.flatMap((step) =>
       typeof step === 'number'
         ? ['', gapWords(step), ''] // what follows is a list of its own, which begins at its own number

@@ -1,7 +1,6 @@
 // The summary that a terminal shows: what happened, what it was judged by, and how to see it again.
 
 import { createColors } from 'picocolors'
-import { calendarWords } from '../calendar-words.ts'
 import { chosenSteps, gapWords } from '../chosen-steps.ts'
 import { durationWords, shrunkWords } from '../durations.ts'
 import { describeEvent } from '../event-words.ts'
@@ -10,6 +9,7 @@ import { casesWords, heldIn, NOTHING } from '../judged.ts'
 import { findsWords, findWords, otherFinds } from '../other-finds.ts'
 import { shortened } from '../printable.ts'
 import type { RunResult } from '../result.ts'
+import { settingWords } from '../setting-words.ts'
 import { outcomeWords } from '../steps.ts'
 import { clock, count } from '../time-words.ts'
 import { unitNotes } from '../unit-notes.ts'
@@ -51,6 +51,7 @@ export const terminalFormat: Format = {
 function renderTerminal(result: RunResult, colours: Colours): string {
   const blocks: readonly (readonly Shown[])[] = [
     opening(result, colours),
+    (result.hunt?.caveats ?? []).map((caveat) => line`  ${colours.yellow('mind')}  ${caveat}`),
     broken(result, colours),
     judged(result, colours),
     schedule(result, colours),
@@ -141,7 +142,7 @@ function schedule(result: RunResult, colours: Colours): readonly Shown[] {
       ? line`      ${gapWords(step)}`
       : line`  ${String(step.number).padStart(2)}. ${step.words}  ${colours.dim(outcomeWords(step))}`,
   )
-  return [...calendarWords(result).map((words) => line`  ${words}`), ...steps]
+  return [...settingWords(result).map((words) => line`  ${words}`), ...steps]
 }
 
 /** What ran at the end, and how rollouts ended: a line or two, where machines update themselves. */

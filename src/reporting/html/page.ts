@@ -117,6 +117,7 @@ function opening(result: RunResult): VNode {
         result.schedule.name ? ' · ' : '',
         el('span', { class: 'mono' }, result.id),
       ),
+      ...(result.hunt?.caveats ?? []).map((caveat) => el('p', {}, el('strong', {}, 'Mind: '), caveat)),
     ),
     el('button', { id: 'theme', type: 'button', hidden: true, title: 'light or dark' }, 'light / dark'),
   )

@@ -1,11 +1,11 @@
 // The schedule as a numbered list, each step with what became of it; and the circled events, numbered as in the picture.
 
 import type { VNode } from 'preact'
-import { calendarWords } from '../calendar-words.ts'
 import { chosenSteps, gapWords, type Shown } from '../chosen-steps.ts'
 import { describeEvent } from '../event-words.ts'
 import { shortened } from '../printable.ts'
 import type { RunResult } from '../result.ts'
+import { settingWords } from '../setting-words.ts'
 import { cutShortWords, type StepOutcome } from '../steps.ts'
 import { clock, count } from '../time-words.ts'
 import type { ReportedViolation } from '../violations.ts'
@@ -25,7 +25,7 @@ export function scheduleSection(result: RunResult, about: string | undefined): V
     {},
     el('h2', {}, 'Schedule'),
     about === undefined ? null : el('p', {}, about),
-    ...calendarWords(result).map((words) => el('p', {}, words)),
+    ...settingWords(result).map((words) => el('p', {}, words)),
     shown.length === 0
       ? el('p', { class: 'muted' }, 'No steps.')
       : el('div', { class: 'panel' }, el('ol', { class: 'steps' }, ...shown.map(item))),

@@ -1,0 +1,50 @@
+import { expect, test } from '@jest/globals'
+import type { MachineSpec } from '../machine/topology.ts'
+import { cluster } from '../schedule/arbitrary.ts'
+import type { Step } from '../schedule/schedule.ts'
+import { formats } from './formats/index.ts'
+import { violatedSample } from './sample-result.ts'
+import { settingWords } from './setting-words.ts'
+
+function resultWith(machines: readonly MachineSpec[], ...files: readonly string[]) {
+  const result = violatedSample()
+  const steps = files.map((file, nth): Step => ({
+    when: { at: 0 },
+    do: 'start-unit',
+    machine: 'm0',
+    unit: `u${nth}.service`,
+    file,
+  }))
+  return { ...result, schedule: { ...result.schedule, topology: { machines }, steps } }
+}
+
+test('machines that are alike share a line, with all that their reboots and units go by', () => {
+  const own = { window: { start: 'Sun 02:00', length: '1h' }, soakMs: 60_000, fleet: { metadata: { disk: 'ssd' } } }
+  const machines = cluster({ members: 5, workers: 1 }).machines.map((spec) => ({
+    ...spec,
+    ...(spec.group === 'app' && own),
+  }))
+  expect(settingWords(resultWith(machines))).toEqual([
+    'm0, m1 and 3 more: member of etcd; strategy etcd-lock; reboot group etcd',
+    'm5: strategy etcd-lock; reboot group app; window Sun 02:00 1h UTC; soak 1 min; fleet (disk=ssd)',
+  ])
+})
+
+const FILE =
+  '[Service]\nEnvironment=KEY=hidden\nExecStart=/bin/app \\\n  -e KEY="hidden too" shop\n[X-Fleet]\nGlobal=true\n'
+
+test('each file is there once, with its commands last and without the values of variables', () => {
+  expect(settingWords(resultWith([], FILE, FILE, '[Service'))).toEqual([
+    'u0.service, u1.service (steps 1, 2): Global=true; ExecStart=/bin/app -e KEY=… shop',
+    'u2.service (step 3): cannot be read',
+  ])
+})
+
+test('of many files the rest is counted', () => {
+  const files = Array.from({ length: 9 }, (_, nth) => `[Service]\nExecStart=/bin/app${nth}\n`)
+  expect(settingWords(resultWith([], ...files)).slice(6)).toEqual(['and 3 more files'])
+})
+
+test.each(formats.filter(({ id }) => id !== 'json'))('the report as $id has them', ({ render }) => {
+  expect(render(violatedSample(), { colour: false })).toContain('member of etcd; strategy')
+})
