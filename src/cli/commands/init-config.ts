@@ -37,7 +37,7 @@ export function configuredBy(paths: readonly string[], hasWindow: boolean): Part
   const { files, zone: timeZone, isMember } = together(paths.map(read))
   const remarks = checkConfig(files).flatMap((checked) => checked.remarks.filter(isFault))
   refuse(remarks.filter(({ nature, says }) => nature === 'refused' && !(hasWindow && says.includes('REBOOT_WINDOW_'))))
-  for (const remark of remarks) if (!remark.nature) notice('mind', wordsOf(remark))
+  for (const remark of remarks) if (!remark.nature || remark.nature === 'foreign') notice('mind', wordsOf(remark))
   const { 'update.conf': confs, 'locksmithd.service': units, zincati } = Object.groupBy(files, ({ kind }) => kind)
   const cluster = {
     ...(timeZone !== undefined && !zincati && { timeZone }),

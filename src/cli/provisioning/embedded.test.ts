@@ -235,3 +235,9 @@ describe('a switch that misses its daemon', () => {
     withUnits({ name: 'locksmith.service', mask: true }, { name: LOCKSMITHD, mask: true }),
   ])('is not seen in %j', async (text) => expect((await checked(text)).exit).toBe(0))
 })
+
+test('init says so where only seatrial knows a strategy, and the real machine would never reboot', () => {
+  const heard = heardOn(process.stderr)
+  configuredBy([saved('REBOOT_STRATEGY=best-effort\n', 'update.conf')], false)
+  expect(heard()).toMatch(/^mind .*best-effort, which locksmithd does not know/)
+})
