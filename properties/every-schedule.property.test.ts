@@ -22,7 +22,7 @@ const trio = cluster({ members: 1, workers: 2 })
 
 /** Runs them all, up to the first that breaks a promise. */
 function tryAll(platform: Platform, topology: Topology, mostSteps = 2) {
-  const schedules = everyOne({ topology, tuning: QUICK }, mostSteps)
+  const schedules = everyOne({ world: simWorld, topology, tuning: QUICK }, mostSteps)
   const tried: Tried[] = []
   for (let batch = 0, before = -1; before < tried.length; batch++) {
     before = tried.length
@@ -37,12 +37,12 @@ function tryAll(platform: Platform, topology: Topology, mostSteps = 2) {
 }
 
 test.each(Object.entries(TOPOLOGIES))('%s, which is known by its name, gets the times that it needs', (_, topology) => {
-  const [first] = everyOne({ topology }, 1).at(0)
+  const [first] = everyOne({ world: simWorld, topology }, 1).at(0)
   expect(scheduleSchema.safeParse(first).error).toBeUndefined()
 })
 
 test('each begins with the cluster’s limits, which are no step of its size', () => {
-  const schedules = everyOne({ topology: trio, limits: { app: 2 } }, 1)
+  const schedules = everyOne({ world: simWorld, topology: trio, limits: { app: 2 } }, 1)
   const lengths = new Set<number>()
   for (const schedule of schedules.at(0)) {
     expect(schedule.steps[0]).toEqual({ when: { at: 0 }, do: 'set-max', group: 'app', max: 2 })

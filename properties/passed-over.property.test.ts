@@ -119,3 +119,17 @@ test('YAML may come through a pipe', () => {
   const file = put('piped.yaml', stringify(scheduleOf([{ when, do: 'ask-reboot', machine: 'm0' }])))
   expect(piped(file, 'run', '/dev/stdin', '--out', 'piped')).toMatchObject({ status: 0, stderr: '' })
 })
+
+test('a replica of the cluster’s file that has no place is named before a hunt, and in each of its reports', () => {
+  const file = `${SHOP}[X-Fleet]\nConflicts=shop@*\n`
+  const crowded = written(
+    'crowded.json',
+    [1, 2, 3, 4].map((nth) => start(`shop@${nth}.service`, file)),
+  )
+  const { stderr } = seatrial('hunt', '--topology', crowded, '--runs', '1', '--seed', '1', '--out', 'crowded')
+  expect(stderr).toMatch(/^untried +without any fault, shop@\d\.service /m)
+  seatrial('merge', 'crowded', '--out', 'crowded-merged')
+  for (const name of ['summary.txt', 'report.md', 'report.html']) {
+    expect(readFileSync(join(folder, 'crowded-merged', name), 'utf8')).toMatch(/not tried.{1,3}without any fault/)
+  }
+})

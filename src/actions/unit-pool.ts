@@ -43,6 +43,8 @@ export interface Units {
   readonly in: (topology: Topology) => UnitPool
   /** What some of them ask of a machine's metadata, and machines that are drawn for them have: by key, the values. */
   readonly metadata: ReadonlyMap<string, readonly string[]>
+  /** Absent: they are ours, and never all run at once. */
+  readonly own?: { readonly files: readonly DrawnUnit[]; readonly needNotRun: readonly string[] }
 }
 
 /** A pool is made by reading all of its files, and the clusters of a hunt have few different sets of machines that run units. */
@@ -73,16 +75,17 @@ const FEW = 3
 /**
  * Somebody's own units: by name, with the texts of their files. A template stands for its instances: one more than there are
  * machines.
+ * @param needNotRun those of which nobody expects that they run
  * @throws UnitFileInvalid
  */
-export function ownUnits(files: readonly DrawnUnit[]): Units {
+export function ownUnits(files: readonly DrawnUnit[], needNotRun: readonly string[] = []): Units {
   const metadata = new Map<string, readonly string[]>()
   for (const { name, text } of instancesOf(files, FEW)) {
     for (const [key, values] of requirementsOf(name, parseTypedUnitFile(text)).metadata) {
       metadata.set(key, [...new Set([...(metadata.get(key) ?? []), ...values])])
     }
   }
-  return { in: pooled((fleet) => poolOf(instancesOf(files, fleet.length + 1))), metadata }
+  return { in: pooled((fleet) => poolOf(instancesOf(files, fleet.length + 1))), metadata, own: { files, needNotRun } }
 }
 
 function poolOf(units: readonly DrawnUnit[]): UnitPool {

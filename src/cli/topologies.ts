@@ -91,6 +91,7 @@ export function workloadOf({ apps = {} }: OwnCluster, steps: readonly Step[]): s
 export function takenFrom(
   { topology, tuning, startsAt, apps, limits = {}, unitFiles = [] }: OwnCluster,
   pace: Pace | undefined,
+  every?: number,
 ): string {
   const kept = [
     count(topology.machines.length, 'machine'),
@@ -100,6 +101,8 @@ export function takenFrom(
     ...(apps === undefined ? [] : ['the apps']),
     ...(unitFiles.length === 0 ? [] : [count(unitFiles.length, 'unit')]),
   ]
+  if (every !== undefined)
+    return `${kept.join(', ')} and ${tuning ? 'all times as they are' : 'quick times'}; nothing is drawn`
   const drawn =
     startsAt === undefined && topology.machines.some(hasHours)
       ? 'steps are drawn, and the day of the year'

@@ -8,7 +8,9 @@ import { hasHours } from '../machine/window.ts'
 import { RandomStream } from '../runtime/random.ts'
 import { scheduleArbitrary, type ScheduleOptions } from '../schedule/arbitrary.ts'
 import type { Schedule } from '../schedule/schedule.ts'
+import type { InstantWorld } from '../worlds/world.ts'
 import { MOST_MACHINES } from './minimise/stories.ts'
+import { plainRollouts } from './plain-rollouts.ts'
 
 /** So many schedules in each. */
 export const BATCH = 64
@@ -16,15 +18,20 @@ export const BATCH = 64
 interface DrawOptions extends ScheduleOptions {
   /** What is to be tried: a lock daemon of one's own may know nothing of some policies. Absent: the reference. */
   readonly platform?: Platform
+  /** With one, plain rollouts on a cluster of one's own are among the first. Absent: all are drawn. */
+  readonly world?: InstantWorld
 }
 
 /** The batches of a seed, to be asked for in rising order. */
 export class Batches {
   readonly #arbitrary: fc.Arbitrary<Schedule>
   readonly #seeds: RandomStream
+  readonly #options: DrawOptions
   #next = 0
 
-  constructor({ platform, ...options }: DrawOptions, seed: number) {
+  constructor(options: DrawOptions, seed: number) {
+    const { platform } = options
+    this.#options = options
     this.#arbitrary = scheduleArbitrary({
       ...options,
       turns: platform === undefined || platform.lockDaemon.keepsTurns === true,
@@ -34,14 +41,27 @@ export class Batches {
 
   /** @param index from 0 */
   at(index: number): readonly Schedule[] {
-    return fc.sample(this.#arbitrary, { seed: this.#seedOf(index), numRuns: BATCH })
+    const plain = this.#plainIn(index)
+    return fc
+      .sample(this.#arbitrary, { seed: this.#seedOf(index), numRuns: BATCH })
+      .map((schedule, place) => plain.get(place) ?? schedule)
   }
 
   /** The same schedules, each drawn when it is asked for: many hunts end with one of their first. */
   *oneByOne(index: number): Generator<Schedule, void, void> {
     const seed = this.#seedOf(index)
-    for (let place = 0; place < BATCH; place++)
-      yield* fc.sample(this.#arbitrary, { seed, path: `${place}`, numRuns: 1 })
+    const plain = this.#plainIn(index)
+    for (let place = 0; place < BATCH; place++) {
+      const rollout = plain.get(place)
+      yield* rollout ? [rollout] : fc.sample(this.#arbitrary, { seed, path: `${place}`, numRuns: 1 })
+    }
+  }
+
+  /** By their places, which are every second one: a short hunt on a cluster with many windows is to try faults too. */
+  #plainIn(index: number): ReadonlyMap<number, Schedule> {
+    const { world } = this.#options
+    const rollouts = world && index === 0 ? plainRollouts({ ...this.#options, world }) : []
+    return new Map(rollouts.map((rollout, nth) => [2 * nth, rollout]))
   }
 
   #seedOf(index: number): number {

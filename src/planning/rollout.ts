@@ -10,8 +10,8 @@ import { timesOf } from '../machine/window-times.ts'
 import type { MachineId } from '../history/event.ts'
 import { RandomStream } from '../runtime/random.ts'
 import type { Limits } from '../schedule/own-policy.ts'
+import { followedIn, ownChannelsAdded, releaseToAll } from '../schedule/release-to-all.ts'
 import type { Schedule, Step } from '../schedule/schedule.ts'
-import { CHANNEL_ORDER } from '../updates/rollout/catalogue.ts'
 import { type Policy, SEEDED_POLICY } from '../updates/rollout/policy.ts'
 import { frozenMs, type Shortened, shortened, withoutBlackouts } from './blackouts.ts'
 
@@ -176,20 +176,12 @@ export function rolloutOf(planned: Planned, number: number, options: RolloutOpti
   }
 }
 
-const followedIn = ({ machines }: Topology): ReadonlySet<string> =>
-  new Set(machines.flatMap(({ channel }) => channel ?? []))
-
-/** A server begins with alpha, beta and stable alone. */
-const ownChannelsOf = (topology: Topology): readonly string[] =>
-  [...followedIn(topology)].filter((channel) => !CHANNEL_ORDER.includes(channel))
-
 /** What the update server is told at the beginning. */
 function served(topology: Topology, policies: readonly SetPolicy[]): readonly Step[] {
   const [when, followed] = [{ at: 0 }, followedIn(topology)]
-  return [
-    ...ownChannelsOf(topology).map((channel): Step => ({ when, do: 'add-channel', channel })),
-    ...policies.filter(({ track }) => followed.has(track)).map((step): Step => ({ when, ...step })),
-  ]
+  return [...ownChannelsAdded(topology), ...policies.filter(({ track }) => followed.has(track))].map(
+    (operation): Step => ({ when, ...operation }),
+  )
 }
 
 /**
@@ -208,12 +200,8 @@ function published(
     machines.filter((machine) => machine !== gone).map((machine) => ({ when, do: does, machine }))
   const all = topology.machines.map(({ id }) => id)
   if (!hasUpdates(topology)) return toEach('ask-reboot', all)
-  const followed = followedIn(topology)
-  const [first, ...later] = CHANNEL_ORDER.slice(0, 1 + CHANNEL_ORDER.findLastIndex((channel) => followed.has(channel)))
-  const direct = [...(first === undefined ? [] : [first]), ...ownChannelsOf(topology)]
   return [
-    ...direct.map((channel): Step => ({ when, do: 'publish', version, channel })),
-    ...later.map((channel): Step => ({ when, do: 'promote', version, channel })),
+    ...releaseToAll(topology, { version }).map((operation): Step => ({ when, ...operation })),
     ...toEach('check-for-update', asking),
   ]
 }

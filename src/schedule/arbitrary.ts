@@ -173,16 +173,23 @@ function settings(options: ScheduleOptions): fc.Arbitrary<Setting> {
 }
 
 /** A cluster that stays as it is, with its own times or those of a pace. */
-function ofOnesOwn(topology: Topology, { pace, tuning: own, startsAt, apps }: ScheduleOptions): fc.Arbitrary<Setting> {
+export function ownSettings(
+  topology: Topology,
+  { pace, tuning: own, startsAt, apps }: ScheduleOptions,
+): readonly Setting[] {
   const paced = (hasUpdates(topology) ? UPDATE_PACES : PACES)[pace ?? 'mixed']
   const tunings = own === undefined ? paced : pace === undefined ? [own] : paced.map((each) => pacedFor(own, each))
-  const each = tunings.map((times) => ({
+  return tunings.map((times) => ({
     topology: times === own ? topology : atPace(topology, times),
     tuning: times,
     ...(startsAt !== undefined && { startsAt }),
     ...(apps !== undefined && { apps }),
   }))
-  const isAnyTime = startsAt === undefined && topology.machines.some(hasHours)
+}
+
+function ofOnesOwn(topology: Topology, options: ScheduleOptions): fc.Arbitrary<Setting> {
+  const each = ownSettings(topology, options)
+  const isAnyTime = options.startsAt === undefined && topology.machines.some(hasHours)
   return isAnyTime ? fc.oneof(...each.map(atAnyEdge)) : fc.constantFrom(...each)
 }
 

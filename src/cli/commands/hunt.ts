@@ -6,12 +6,11 @@ import type { DrawnFleet, DrawnUpdates, Pace } from '../../schedule/arbitrary.ts
 import { channelSlips } from '../../schedule/slips.ts'
 import { CHANNEL_ORDER } from '../../updates/rollout/catalogue.ts'
 import { hasFleet } from '../../machine/topology.ts'
-import { printableLine } from '../../reporting/printable.ts'
 import { type ContainerFlags, refuseWithoutCompose } from '../containers/flags.ts'
-import { misspeltApps } from '../doubts.ts'
 import { EXIT, exitOf, type ExitCode, UsageError } from '../exit.ts'
 import { readAround, wordsOf } from '../hunting/around.ts'
 import { asDrawn } from '../hunting/catch.ts'
+import { toldCaveats } from '../hunting/caveats.ts'
 import { HuntThreads, MOST_RUNS } from '../hunting/drive.ts'
 import { EarlyFinds, isLong } from '../hunting/early-finds.ts'
 import { huntedOf, runOfFind } from '../hunting/hunted.ts'
@@ -29,16 +28,7 @@ import { openDirectory } from '../run-directory.ts'
 import { show, showFiles } from '../show.ts'
 import { refuse } from '../slips.ts'
 import { paint, print } from '../terminal.ts'
-import {
-  beyondARun,
-  neverOpen,
-  type OwnCluster,
-  remarksOn,
-  settingsAmong,
-  takenApart,
-  takenFrom,
-  WITH_FLEET,
-} from '../topologies.ts'
+import { type OwnCluster, settingsAmong, takenApart, takenFrom, WITH_FLEET } from '../topologies.ts'
 import { readUnits } from '../units-folder.ts'
 
 export interface HuntCommandOptions extends ContainerFlags {
@@ -93,24 +83,13 @@ export async function huntCommand(options: HuntCommandOptions, command?: Command
     notice('left out', `--${name}, which is about drawn machines: those of --topology are as they are`)
   }
   if (own) refuse(options.topology ?? '', channelSlips(own.topology, CHANNEL_ORDER))
-  for (const why of own ? [...neverOpen(own), ...beyondARun(own)] : []) notice('untried', why)
   const named = options.units === undefined ? undefined : readUnits(options.units)
   const unitFiles = named ?? own?.unitFiles
-  // those of --units take the place of the cluster's, and what fleet passes over in them was said when they were read
-  const remarks = own ? remarksOn(named ? { ...own, unitFiles: [] } : own) : []
-  for (const remark of [...remarks, ...misspeltApps(own?.apps, named ?? [])]) {
-    notice('mind', remark)
-  }
   if (unitFiles && (own ? !hasFleet(own.topology) : options.fleet === 'never')) {
     throw new UsageError(`--units: no machine would run them, ${own ? WITH_FLEET : 'since --fleet is never'}`)
   }
   refuseShard(options)
-  if (unitFiles && options.units !== undefined) {
-    const idle = (await import('../hunting/calm-trial.ts')).notRunning({ ...own, unitFiles, needNotRun: [] })
-    const why = `without any fault, ${printableLine(idle?.why ?? '')}`
-    if (idle?.isAll) throw new UsageError(`--units: ${why}`)
-    if (idle) notice('untried', why)
-  }
+  const caveats = await toldCaveats(own, named)
   const around = options.around && (await readAround(options.around, options.platform))
   const given = around?.schedules.length ?? 0
   if ((options.runs ?? MOST_RUNS) < given) {
@@ -118,7 +97,7 @@ export async function huntCommand(options: HuntCommandOptions, command?: Command
   }
   const seed = options.seed ?? freshSeed()
   const heading = options.every === undefined ? [`${paint.dim('seed')}     ${seed}`] : []
-  if (own) heading.push(`${paint.dim('cluster')}  ${takenFrom({ ...own, unitFiles }, options.pace)}`)
+  if (own) heading.push(`${paint.dim('cluster')}  ${takenFrom({ ...own, unitFiles }, options.pace, options.every)}`)
   if (without) heading.push(`${paint.dim('without')}  ${without.join(', ')}`)
   if (around) heading.push(`${paint.dim('around')}   ${wordsOf(around)}`)
   const job = {
@@ -137,6 +116,7 @@ export async function huntCommand(options: HuntCommandOptions, command?: Command
     ...(without && { without }),
     ...own,
     unitFiles,
+    ...(caveats.length > 0 && { caveats }),
     ...(options.units !== undefined && { needNotRun: undefined }),
   } as const
   if (campaign && queue !== undefined) {

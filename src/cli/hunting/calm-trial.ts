@@ -90,12 +90,12 @@ export function notRunning(own: Partial<OwnCluster>): NotRunning | undefined {
   const tried = calmTrial(own, (schedule) => runTrialNow(simWorld, schedule, reference))
   if (tried === undefined) return undefined
   const view = viewOf(tried.schedule, tried.recording.events)
-  const why = whyIdle(tried) ?? withoutPlace(view)
+  const why = whyIdle(tried) ?? withoutPlace(view, own.needNotRun)
   return why === undefined ? undefined : { why, isAll: eventsOf(view, 'unit.up').length === 0 }
 }
 
 /** The promise excuses such a unit as long as others run. */
-function withoutPlace(view: View): string | undefined {
-  const unit = everyUnitOf(view).find(({ name }) => isUnplaceable(view, name))?.name
+function withoutPlace(view: View, needNotRun: readonly string[] = []): string | undefined {
+  const unit = everyUnitOf(view).find(({ name }) => !needNotRun.includes(name) && isUnplaceable(view, name))?.name
   return unit && `${unit} ${whyNotRun(view, unit)}`
 }

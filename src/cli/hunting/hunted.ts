@@ -38,6 +38,7 @@ export function huntedOf(outcome: HuntOutcome, ended: HuntEnd, job: HuntJob, abo
     ...(isCut && { cut: [index] }),
   }
   const violated = runs.flatMap(({ judgement }) => violatedBy(judgement))
+  const { caveats = [] } = job
   const { pairs: _, ...sums } = tally
   return {
     runs,
@@ -50,6 +51,7 @@ export function huntedOf(outcome: HuntOutcome, ended: HuntEnd, job: HuntJob, abo
       ended,
       ...(asked !== undefined && { asked }),
       shares: [share],
+      ...(caveats.length > 0 && { caveats }),
     },
   }
 }

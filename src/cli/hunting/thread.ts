@@ -52,6 +52,8 @@ export interface HuntJob extends Omit<HuntOptions, Here | 'maxRuns'> {
   readonly shard?: Shard | undefined
   /** Looks at every schedule of up to so many steps on small clusters, or on the one that it is given. Absent: draws. */
   readonly every?: number | undefined
+  /** For its reports: see `HuntSummary`. */
+  readonly caveats?: readonly string[]
 }
 
 export interface ThreadData {
@@ -99,7 +101,7 @@ const tell = (message: HuntMessage): void => parentPort?.postMessage(message)
 const clock = (): number => performance.now()
 
 async function work({ job, cells }: ThreadData): Promise<void> {
-  const { platform: path, unitFiles, needNotRun: _, seed, maxMs, quiet, ...rest } = job
+  const { platform: path, unitFiles, needNotRun, seed, maxMs, quiet, ...rest } = job
   const [{ platform, promises }, code] = await withCode(async () => ({
     ...(await loadPlatform(path)),
     promises: await ownPromises(),
@@ -107,8 +109,9 @@ async function work({ job, cells }: ThreadData): Promise<void> {
   tell({ kind: 'loaded', platform: platform.name, code, untried: unusedPieces(platform, job.around ?? [job]) })
   const shared = new Shared(cells)
   let run = 0
-  const units = unitFiles && ownUnits(unitFiles)
-  const every = job.every === undefined ? undefined : everyOne({ ...rest, ...(units && { units }) }, job.every)
+  const units = unitFiles && ownUnits(unitFiles, needNotRun)
+  const every =
+    job.every === undefined ? undefined : everyOne({ ...rest, world: simWorld, ...(units && { units }) }, job.every)
   const made = every ?? (job.around && new Neighbourhood(job.around, seed))
   /** Of the schedules that were given, the first in which a unit has not run. */
   let doubtful: Schedule | undefined

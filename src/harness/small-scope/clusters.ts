@@ -4,33 +4,28 @@ import { ownUnits } from '../../actions/unit-pool.ts'
 import type { Setting } from '../../machine/setting.ts'
 import { hasUpdates, type MachineSpec, type Topology } from '../../machine/topology.ts'
 import { QUICK, QUICK_UPDATES } from '../../machine/tuning.ts'
-import { cluster, type DrawnFleet, type DrawnUpdates, type ScheduleOptions } from '../../schedule/arbitrary.ts'
+import { cluster, type DrawnFleet, type DrawnUpdates } from '../../schedule/arbitrary.ts'
 import { withFleetTimes, withFleetTimesIfNeeded } from '../../schedule/fleet-arbitrary.ts'
-import { startsAtOpenings } from '../../schedule/own-calendar.ts'
-import { stepsFor } from '../../schedule/own-policy.ts'
+import { atWork, type AtWorkOptions, bare, whenWindowsOpen } from '../at-work.ts'
 import { EverySchedule } from './every-schedule.ts'
 
-/** Every schedule of up to so many steps on the cluster that is given, or else on small ones. */
-export function everyOne(options: ScheduleOptions, mostSteps: number): EverySchedule {
-  const { topology, tuning, startsAt, apps, limits, without, updates = 'sometimes', fleet = 'sometimes' } = options
+/** Every schedule of up to so many steps on the cluster that is given, with its units up and with none; or else on small ones. */
+export function everyOne(options: AtWorkOptions, mostSteps: number): EverySchedule {
+  const { topology, tuning, startsAt, apps, without, updates = 'sometimes', fleet = 'sometimes' } = options
   const own = topology && {
     ...timed(topology, tuning),
     ...(startsAt !== undefined && { startsAt }),
     ...(apps && { apps }),
   }
-  const settings = own ? whenWindowsOpen(own) : smallClusters(updates, fleet)
-  return new EverySchedule(settings, options.units ?? FEW_UNITS, mostSteps, without, stepsFor(limits))
+  const openings = own
+    ? [atWork(own, options) ?? [], bare(own, options)].flat().flatMap(whenWindowsOpen)
+    : smallClusters(updates, fleet).map((setting) => bare(setting, options))
+  return new EverySchedule(openings, options.units ?? FEW_UNITS, mostSteps, without)
 }
 
 /** A cluster that is known by its name has no times of its own. */
 function timed(topology: Topology, tuning = hasUpdates(topology) ? QUICK_UPDATES : QUICK): Setting {
   return withFleetTimesIfNeeded({ topology, tuning })
-}
-
-/** On a day on which its windows stay shut nothing can be said of a cluster. */
-function whenWindowsOpen(own: Setting): readonly Setting[] {
-  const starts = own.startsAt === undefined ? startsAtOpenings(own) : []
-  return starts.length === 0 ? [own] : starts.map((startsAt) => ({ ...own, startsAt }))
 }
 
 const [pair, trio, quorum] = [

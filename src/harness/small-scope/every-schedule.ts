@@ -7,13 +7,13 @@
 
 import type { Units } from '../../actions/unit-pool.ts'
 import type { MachineId } from '../../history/event.ts'
-import type { Setting } from '../../machine/setting.ts'
-import type { MachineSpec, Topology } from '../../machine/topology.ts'
+import type { MachineSpec } from '../../machine/topology.ts'
 import { namedBy } from '../../schedule/kinds.ts'
-import type { Operation, Schedule, Step } from '../../schedule/schedule.ts'
+import type { Schedule, Step } from '../../schedule/schedule.ts'
+import { followedBy, type Opening } from '../at-work.ts'
 import { BATCH } from '../draws.ts'
 import type { Tried } from '../trial.ts'
-import { operationsOn } from './operations.ts'
+import { type Move, movesOn } from './operations.ts'
 import { Situation } from './situation.ts'
 
 /** A schedule that ran, and the instants after its last step at which the cluster was as never before. */
@@ -29,25 +29,18 @@ export class EverySchedule {
   #tried: Tried | undefined
 
   /**
-   * @param mostSteps of a schedule
+   * @param mostSteps of a schedule, after those of its opening
    * @param without kinds of step that none has
-   * @param first steps with which each begins, and that are not counted
    */
-  constructor(
-    settings: readonly Setting[],
-    units: Units,
-    mostSteps: number,
-    without: readonly Step['do'][] = [],
-    first: readonly Step[] = [],
-  ) {
-    const clusters = settings.map((setting) => {
-      const operations = operationsOn(setting, units.in(setting.topology))
+  constructor(openings: readonly Opening[], units: Units, mostSteps: number, without: readonly Step['do'][] = []) {
+    const clusters = openings.map((opening) => {
+      const moves = movesOn(opening.schedule, units.in(opening.schedule.topology))
       return new SmallCluster(
-        setting,
-        operations.filter((operation) => !without.includes(operation.do)),
+        opening,
+        moves.filter((move) => move.every((operation) => !without.includes(operation.do))),
       )
     })
-    this.#schedules = everySchedule(clusters, first, mostSteps, this.covered)
+    this.#schedules = everySchedule(clusters, mostSteps, this.covered)
   }
 
   /** Whoever takes one says how it went before the next. After the last one there is none. */
@@ -71,11 +64,10 @@ export class EverySchedule {
  */
 function* everySchedule(
   clusters: readonly SmallCluster[],
-  first: readonly Step[],
   mostSteps: number,
   covered: { steps: number; situations: number },
 ): Generator<Schedule, void, Tried> {
-  for (const cluster of clusters) cluster.begin(yield cluster.schedule(first))
+  for (const cluster of clusters) cluster.begin(yield cluster.opening.schedule)
   for (let steps = 1; steps <= mostSteps; steps++) {
     for (const cluster of clusters) {
       for (const schedule of cluster.longer()) {
@@ -88,30 +80,28 @@ function* everySchedule(
 }
 
 class SmallCluster {
-  readonly #setting: Setting
-  readonly #operations: readonly Operation[]
+  readonly opening: Opening
+  readonly #moves: readonly Move[]
   readonly #alike: readonly (readonly MachineId[])[]
   readonly #seen = new Set<string>()
   #shortest: Begun[] = []
 
-  constructor(setting: Setting, operations: readonly Operation[]) {
-    this.#setting = setting
-    this.#operations = operations
-    this.#alike = alike(setting.topology)
+  constructor(opening: Opening, moves: readonly Move[]) {
+    this.opening = opening
+    this.#moves = moves
+    this.#alike = alike(opening)
   }
 
   get situations(): number {
     return this.#seen.size
   }
 
-  schedule(steps: readonly Step[]): Schedule {
-    return { seatrial: 'schedule', version: 1, seed: 0, ...this.#setting, steps }
-  }
-
-  /** With no step nothing happens: the first one comes at once. */
+  /** After the opening nothing happens: the first step comes at once. */
   begin(untouched: Tried): void {
-    this.saw(untouched)
-    this.#shortest = [{ steps: untouched.schedule.steps, instants: [0] }]
+    const { schedule, readyAt } = this.opening
+    // no step strikes while its units start, so those situations are still to be tried
+    if (readyAt === 0) this.saw(untouched)
+    this.#shortest = [{ steps: schedule.steps, instants: [readyAt] }]
   }
 
   /** Those with one step more. */
@@ -120,9 +110,9 @@ class SmallCluster {
     this.#shortest = []
     for (const { steps, instants } of shorter) {
       for (const at of instants) {
-        for (const operation of this.#operations) {
-          const more: readonly Step[] = [...steps, { when: { at }, ...operation }]
-          if (this.#isFirstOfItsKind(more)) yield this.schedule(more)
+        for (const move of this.#moves) {
+          const longer = followedBy({ ...this.opening.schedule, steps }, at, move)
+          if (this.#isFirstOfItsKind(longer.steps)) yield longer
         }
       }
     }
@@ -161,8 +151,9 @@ class SmallCluster {
   }
 }
 
-/** The machines that differ in nothing but their names. */
-function alike({ machines }: Topology): readonly (readonly MachineId[])[] {
+/** The machines that differ in nothing but their names. Once units are placed, those that run some differ. */
+function alike({ schedule, readyAt }: Opening): readonly (readonly MachineId[])[] {
+  const machines = schedule.topology.machines.filter(({ fleet }) => readyAt === 0 || fleet === undefined)
   const traits = ({ id: _, ...rest }: MachineSpec): string => JSON.stringify(rest)
   return [...Map.groupBy(machines, traits).values()].map((same) => same.map(({ id }) => id))
 }

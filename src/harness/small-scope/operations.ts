@@ -8,7 +8,9 @@ import type { Setting } from '../../machine/setting.ts'
 import type { Topology } from '../../machine/topology.ts'
 import { kinds, notApplicable, referencesIn, simplerSteps } from '../../schedule/kinds.ts'
 import { undoesPolicy } from '../../schedule/own-policy.ts'
+import { firstReleaseToAll } from '../../schedule/release-to-all.ts'
 import type { Operation, Step } from '../../schedule/schedule.ts'
+import { BEHAVIOURS } from '../../worlds/world.ts'
 
 /** Enough to come across every choice of a kind in a cluster of three. */
 const SAMPLES = 1_000
@@ -18,6 +20,18 @@ const MOST_FORMS = 16
 
 /** Two releases are enough for one to follow the other. */
 const LATER_RELEASES = LADDER.slice(2)
+
+/** What counts as one step. */
+export type Move = readonly Operation[]
+
+/** A release with its promotions is one too, or it would take three steps until a machine on stable has anything to do. */
+export function movesOn(setting: Setting, units: UnitPool): readonly Move[] {
+  const releases = BEHAVIOURS.map((behaviour) => firstReleaseToAll(setting.topology, behaviour))
+  return [
+    ...releases.filter(({ length }) => length > 1),
+    ...operationsOn(setting, units).map((operation) => [operation]),
+  ]
+}
 
 export function operationsOn(setting: Setting, units: UnitPool): readonly Operation[] {
   return Object.values(kinds).flatMap((kind) => {

@@ -1,0 +1,88 @@
+// A policy that an everyday rollout breaks is not left to chance, neither by a drawn hunt nor by every schedule of one step.
+
+import { expect, test } from '@jest/globals'
+import { ownUnits } from '../src/actions/unit-pool.ts'
+import { Batches } from '../src/harness/draws.ts'
+import { violatedBy } from '../src/harness/judge.ts'
+import { plainRollouts } from '../src/harness/plain-rollouts.ts'
+import { everyOne } from '../src/harness/small-scope/clusters.ts'
+import { runTrialNow } from '../src/harness/trial.ts'
+import { reference } from '../src/machine/reference.ts'
+import type { ScheduleOptions } from '../src/schedule/arbitrary.ts'
+import { parseSchedule } from '../src/schedule/codec.ts'
+import { type Schedule, scheduleSchema } from '../src/schedule/schedule.ts'
+import { simWorld } from '../src/worlds/sim/sim-world.ts'
+import { huntToTheEnd } from './hunts.ts'
+
+function clusterOf(groups: object, more: ScheduleOptions = {}) {
+  const { topology, tuning } = parseSchedule(JSON.stringify({ seatrial: 'cluster', version: 1, groups }))
+  return { topology, tuning, world: simWorld, ...more }
+}
+
+const WEB = '[Service]\nExecStart=/usr/bin/docker run --rm example/web\n'
+const replicas = (text: string) => ownUnits([1, 2, 3].map((nth) => ({ name: `web@${nth}.service`, text })))
+const SLOW = {
+  units: replicas(`${WEB}[X-Fleet]\nConflicts=web@*\n`),
+  apps: { 'example/web': { answersAfterMs: 300_000 } },
+}
+const APP = { machines: 3, units: {} }
+
+const played = (schedule: Schedule) => runTrialNow(simWorld, scheduleSchema.parse(schedule), reference)
+
+test.each([
+  ['at any time', {}],
+  ['in a window that is shorter than their start', { window: 'Thu 04:00 4m' }],
+])('replicas that take longer than a reboot %s are the first find', (_, hours) => {
+  const own = clusterOf({ etcd: 3, app: { ...APP, ...hours } }, SLOW)
+  const outcome = huntToTheEnd({ ...own, platform: reference, seed: 3, maxRuns: 1, isSmallEnough: () => true })
+  expect(outcome).toMatchObject({ kind: 'found', invariant: 'replicas-available' })
+})
+
+test('with a soak that is long enough they hold, and each machine has rebooted, also on a channel of its own', () => {
+  const runs = plainRollouts(clusterOf({ etcd: 3, app: { ...APP, soak: '6m', channel: 'ours' } }, SLOW)).map(played)
+  const seen = runs.map(({ judgement, recording }) => [
+    judgement.verdict,
+    recording.events.filter(({ kind }) => kind === 'reboot.started').length,
+  ])
+  expect(seen).toEqual([
+    ['holds', 6],
+    ['holds', 6],
+  ])
+})
+
+test('windows that meet in summer alone have a rollout of their own', () => {
+  const member = (window: string, timeZone = 'UTC') => ({ machines: 1, etcd: true, window, timeZone })
+  const own = clusterOf(
+    { a: member('Sun 03:00 1h', 'Europe/Berlin'), b: member('Sun 01:00 30m'), c: member('Tue 03:00 1h') },
+    { without: ['publish'] },
+  )
+  expect(plainRollouts(own).flatMap((schedule) => violatedBy(played(schedule).judgement))).toEqual(['etcd-quorum'])
+})
+
+test('they take turns with drawn schedules, in the first batch alone, and have no step that is left out', () => {
+  const { world, ...own } = clusterOf({ etcd: 3 })
+  const [asked, released] = plainRollouts({ ...own, world })
+  const [drawn, mixed] = [new Batches(own, 1), new Batches({ ...own, world }, 1)]
+  expect(mixed.at(0)).toEqual(drawn.at(0).with(0, asked!).with(2, released!))
+  expect(mixed.at(1)).toEqual(drawn.at(1))
+  expect(plainRollouts({ ...own, world, without: ['ask-reboot'] })).toEqual([released])
+})
+
+test.each([
+  [
+    'replicas-available',
+    clusterOf(
+      { etcd: 3, app: { ...APP, machines: 2, channel: false } },
+      { units: replicas(WEB), without: ['publish'] },
+    ),
+  ],
+  ['etcd-quorum', clusterOf({ etcd: { machines: 3, channel: 'stable', boots: '8m' } }, { limits: { etcd: 2 } })],
+])('one step is enough to break %s: units are up before it, and a release comes with its promotions', (id, own) => {
+  const schedules = everyOne(own, 1)
+  const breaks = (schedule: Schedule): boolean => {
+    const tried = played(schedule)
+    schedules.saw(tried)
+    return violatedBy(tried.judgement).includes(id)
+  }
+  expect(schedules.at(0).some(breaks)).toBe(true)
+})
