@@ -10,13 +10,12 @@ import type { Version, View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
 import { slotsOf } from './slots.ts'
 
-/** A slot that was held when its machine had booted well, and that nothing kept the machine from giving back. */
+/** A slot that was held when its machine had booted well. */
 interface Due {
   readonly holder: MachineId
   readonly taken: Version
   readonly good: { readonly id: string; readonly at: number }
-  /** When it was given back. */
-  readonly freedAt: number
+  readonly freed: Version
 }
 
 /** One that is never given back is for `locks-drain` to judge. Source: flatcar/Flatcar #408 (a slot that was kept until the next reboot). */
@@ -25,24 +24,35 @@ export const freedAtOnce: Invariant = {
   promise: 'Undisturbed, a machine gives its slot back as soon as it has booted well.',
   nature: 'safety',
   cases: 'slot',
-  judge(view) {
-    const mostMs = patienceMs(view.tuning, MOST_RACES)
-    return each(duesOf(view, mostMs), ({ holder, taken, good, freedAt }) => {
-      if (freedAt <= good.at + patienceMs(view.tuning, 0)) return undefined
-      // A daemon looks at other groups than its own after a first wait, as if it had lost a race. An operator's reboot starts it anew.
-      const isOfOther = hasLeft(view, holder, taken, good.at)
-      if (isOfOther && eventsOf(view, 'operator.answered').some(({ at }) => good.at <= at && at <= freedAt))
-        return undefined
-      const waits = racesLost(view, holder, good.at, freedAt) + (isOfOther ? 1 : 0)
-      const withinMs = Math.min(mostMs, patienceMs(view.tuning, waits))
-      if (freedAt <= good.at + withinMs) return undefined
+  judge: (view) =>
+    each(undisturbed(view), ({ holder, taken, good, freed, withinMs }) => {
+      if (freed.event.at <= good.at + withinMs) return undefined
       return {
-        says: `${holder} had booted well at ${clock(good.at)} and gave its slot back only at ${clock(freedAt)}, though nothing disturbed the cluster.`,
+        says: `${holder} had booted well at ${clock(good.at)} and kept its slot until ${clock(freed.event.at)}, though nothing disturbed the cluster in the ${withinMs / 1000} s that it had to give it back.`,
         at: good.at + withinMs,
-        events: [taken.event.id, good.id],
+        events: [taken.event.id, good.id, freed.event.id],
       }
-    })
-  },
+    }),
+}
+
+/** What comes after a slot was due is no excuse: mostly it is the reboot of the machine that was kept waiting. */
+function* undisturbed(view: View): Generator<Due & { readonly withinMs: number }> {
+  for (const due of duesOf(view)) {
+    const { good, freed } = due
+    const withinMs = allowedMs(view, due)
+    // the boot itself disturbed the cluster until then
+    if (isCalm(view, good.at + 1, Math.min(freed.event.at, good.at + withinMs))) yield { ...due, withinMs }
+  }
+}
+
+function allowedMs(view: View, { holder, taken, good, freed }: Due): number {
+  const [freedAt, leastMs] = [freed.event.at, patienceMs(view.tuning, 0)]
+  if (freedAt <= good.at + leastMs) return leastMs
+  // A daemon looks at other groups than its own after a first wait, as if it had lost a race. An operator's reboot starts it anew.
+  const isOfOther = hasLeft(view, holder, taken, good.at)
+  if (isOfOther && eventsOf(view, 'operator.answered').some(({ at }) => good.at <= at && at <= freedAt)) return Infinity
+  const waits = racesLost(view, holder, good.at, freedAt) + (isOfOther ? 1 : 0)
+  return patienceMs(view.tuning, Math.min(MOST_RACES, waits))
 }
 
 const MOST_RACES = 3
@@ -66,7 +76,7 @@ function hasLeft(view: View, holder: MachineId, { group }: Version, at: number):
   return spec !== undefined && inForce(view, spec, at).group !== group
 }
 
-function* duesOf(view: View, withinMs: number): Generator<Due> {
+function* duesOf(view: View): Generator<Due> {
   const boots = new Map(
     [...Map.groupBy(eventsOf(view, 'boot.good'), ({ machine }) => machine)].map(([machine, goods]) => [
       machine,
@@ -74,11 +84,8 @@ function* duesOf(view: View, withinMs: number): Generator<Due> {
     ]),
   )
   for (const { holder, taken, freed } of slotsOf(view)) {
-    const freedAt = freed.event.at
     const good = boots.get(holder)?.firstAfter(taken.event.at)
     if (machineOf(view.topology, holder)?.soakMs !== undefined) continue // `soak-kept` judges it, and `locks-drain`
-    if (!good || good.at >= freedAt || good.at + withinMs > view.endedAt) continue
-    // the boot itself disturbed the cluster until then
-    if (isCalm(view, good.at + 1, Math.min(freedAt, good.at + withinMs))) yield { holder, taken, good, freedAt }
+    if (good && good.at < freed.event.at) yield { holder, taken, good, freed }
   }
 }
