@@ -7,7 +7,7 @@ import { inForce } from '../history/configurations.ts'
 import { toldBy } from '../history/told-by.ts'
 import { eventsAmong } from '../history/kinds.ts'
 import { lateCalls } from '../history/late-calls.ts'
-import type { View } from '../history/view.ts'
+import type { Version, View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
 import { opensAt } from './windows.ts'
 
@@ -19,20 +19,30 @@ export const asksAgain: Invariant = {
   promise: 'A machine that found the lock held asks again once it is free, after its longest wait at the latest.',
   nature: 'safety',
   cases: 'refusal',
-  judge(view) {
-    const { lockBackoffMs, lockBackoffMaxMs, callTimeoutMs } = view.tuning
-    return each(waitsIn(view), ({ busy, until }) => {
-      const waitedAt = busy.at + Math.max(lockBackoffMs, lockBackoffMaxMs) // a first wait may be set longer
-      const lateAt = waitedAt + 2 * callTimeoutMs
-      if (until <= lateAt || !isFree(view, busy.group, waitedAt) || !isFree(view, busy.group, lateAt)) return undefined
-      if (mayGiveUp(view, busy, lateAt)) return undefined
+  judge: (view) =>
+    each(waitsIn(view), ({ busy, until }) => {
+      const missed = chanceMissed(view, busy, until)
+      if (!missed || mayGiveUp(view, busy, missed.lateAt)) return undefined
       return {
-        says: `${busy.by} found the lock held at ${clock(busy.at)}, and had not asked again at ${clock(lateAt)}, though it was free.`,
-        at: lateAt,
-        events: [busy.id],
+        says: `${busy.by} found the lock held at ${clock(busy.at)}, and had not asked again at ${clock(missed.lateAt)}, though it was free.`,
+        at: missed.lateAt,
+        events: [busy.id, missed.free.event.id],
       }
-    })
-  },
+    }),
+}
+
+/** The first longest wait after which the lock was free. It counts from the refusal, or from when the lock was freed later. */
+function chanceMissed(view: View, { at, group }: Busy, until: number) {
+  const { lockBackoffMs, lockBackoffMaxMs, callTimeoutMs } = view.tuning
+  const waitMs = Math.max(lockBackoffMs, lockBackoffMaxMs) // a first wait may be set longer
+  const withinMs = waitMs + 2 * callTimeoutMs
+  let from = at
+  while (from + withinMs < until) {
+    const [free, lateAt] = [freeAt(view, group, from + waitMs), from + withinMs]
+    if (free && freeAt(view, group, lateAt)) return { free, lateAt }
+    from = freedAfter(view, group, from)
+  }
+  return undefined
 }
 
 /** A client of a server waits out a request that it gave up before it says that its window has closed. */
@@ -42,8 +52,16 @@ function mayGiveUp(view: View, busy: Busy, until: number): boolean {
   return opensAt(view, spec, busy.at, busy.at, until - busy.at) === undefined
 }
 
-const isFree = ({ versions }: View, group: string, at: number): boolean =>
-  (versions.get(group)?.findLast(({ event }) => event.at <= at)?.semaphore?.free ?? 0) > 0
+const hasRoom = ({ semaphore }: Version): boolean => (semaphore?.free ?? 0) > 0
+
+/** The version that stood at that time; undefined: it had no free slot. */
+function freeAt({ versions }: View, group: string, at: number): Version | undefined {
+  const version = versions.get(group)?.findLast(({ event }) => event.at <= at)
+  return version && hasRoom(version) ? version : undefined
+}
+
+const freedAfter = ({ versions }: View, group: string, at: number): number =>
+  versions.get(group)?.find((version) => version.event.at > at && hasRoom(version))?.event.at ?? Infinity
 
 /** Each refusal, and until when nothing more was heard of its lock daemon. What may have stopped the daemon ends the wait too. */
 function* waitsIn(view: View): Generator<{ readonly busy: Busy; readonly until: number }> {

@@ -1,0 +1,15 @@
+import { expect, test } from '@jest/globals'
+import { about } from '../updates/update-story-fixture.ts'
+import { LockStory } from './lock-story-fixture.ts'
+
+/** m1 is refused once. The lock stays held for so long, and is then free for so long before m1 takes it. */
+function verdictOn(heldMs: number, freeMs: number) {
+  const story = new LockStory(2).acquire('m0')
+  story.tell('m1', { kind: 'lock.busy', group: '', by: 'm1', holders: ['m0'] })
+  return about(story.wait(heldMs).release('m0').wait(freeMs).acquire('m1').judged(), 'asks-again')
+}
+
+test.each([100, 10_000])('a machine must not sleep on when the lock is freed %i ms after its refusal', (heldMs) => {
+  expect(verdictOn(heldMs, 2_500).kind).toBe('holds')
+  expect(verdictOn(heldMs, 3_000)).toMatchObject({ violation: { events: [expect.stringMatching(/^m1/), 'store/3'] } })
+})
