@@ -57,9 +57,9 @@ export const locksDrain: Invariant = {
           continue
         }
         return violated({
-          says: `${still}, ${clock(judged.at - settle.at)} after the last fault was mended.`,
+          says: `${still}, after the cluster has had ${clock(judged.at - settle.at)} to settle.`,
           at: judged.at,
-          events: [heldSince.event.id],
+          events: evidenceOf(view, holder, heldSince),
         })
       }
     }
@@ -67,12 +67,24 @@ export const locksDrain: Invariant = {
   },
 }
 
+const askedFor = (view: View, taken: Version) =>
+  explanations(view).find(({ version }) => version === taken)?.attempt?.begun
+
+/** Their order tells a slot that was not given back from one that an earlier boot asked for, and that came late. */
+function evidenceOf(view: View, holder: MachineId, taken: Version): readonly string[] {
+  const good = eventsOf(view, 'boot.good').findLast(({ machine }) => machine === holder)
+  return [askedFor(view, taken), taken.event, good]
+    .filter((event) => event !== undefined)
+    .toSorted((one, other) => one.at - other.at)
+    .map(({ id }) => id)
+}
+
 /** A machine that is being removed has no reboot ahead, and nobody would give back a slot that it asks for then. */
 function takenAway(view: View, holder: MachineId, taken: Version): Violation | undefined {
   const removed = eventsOf(view, 'operator.answered').findLast(
     ({ step, outcome }) => outcome === 'ok' && view.expected.removes.get(step) === holder,
   )
-  const asked = removed && explanations(view).find(({ version }) => version === taken)?.attempt?.begun
+  const asked = removed && askedFor(view, taken)
   if (!removed || !asked || toldBy(asked) !== holder || asked.at <= removed.at + CLOCK_SLACK_MS) return undefined
   const off = eventsOf(view, 'machine.off').find(({ machine, at }) => machine === holder && at >= removed.at)
   if (off?.why !== 'shutdown' || off.at < asked.at || stoodStill(view, holder, removed.at, asked.at)) return undefined
