@@ -57,3 +57,10 @@ test('a machine soaks with the slot that it booted with, and not without one', (
   expect(asked(afterPowerCut)).toContain('reboots-at-once')
   expect(asked(soaking(rebooted().release('m0')))).not.toContain('reboots-at-once')
 })
+
+test('a need that was met counts, however soon the run ends', () => {
+  const story = new LockStory(2)
+  story.tell('m0', { kind: 'reboot.asked', machine: 'm0' })
+  expect(about(story.judged(), 'reboots-at-once')).toEqual({ kind: 'holds', judged: 0 })
+  expect(about(story.acquire('m0').begin('m0').judged(), 'reboots-at-once')).toEqual({ kind: 'holds', judged: 1 })
+})

@@ -63,7 +63,7 @@ function* needsOf(view: View, withinMs: number): Generator<Chance> {
     if (isPending) continue
     const waits = inForceDuring(view, spec, at, at + withinMs).some(({ configured }) => hasHours(configured))
     const from = waits ? opensAt(view, spec, at, Math.min(begunAt, view.endedAt), withinMs) : at
-    if (from === undefined || from + withinMs > view.endedAt) continue
+    if (from === undefined || Math.min(begunAt, from + withinMs) > view.endedAt) continue
     const until = from + withinMs
     const now = inForce(view, spec, until)
     const { strategy, group } = now
