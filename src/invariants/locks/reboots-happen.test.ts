@@ -8,6 +8,8 @@ import { QUICK_UPDATES } from '../../machine/tuning.ts'
 import { cluster } from '../../schedule/arbitrary.ts'
 import type { Schedule } from '../../schedule/schedule.ts'
 import { simWorld } from '../../worlds/sim/sim-world.ts'
+import { about } from '../updates/update-story-fixture.ts'
+import { LockStory } from './lock-story-fixture.ts'
 
 /** The engine installs updates and never says that a reboot is needed. */
 const silent: Platform = {
@@ -44,4 +46,16 @@ test("one that somebody else's server refuses is said to be refused", () => {
 test('one whose operator reboots it does not reboot by itself', () => {
   const { judgement } = runTrialNow(simWorld, updated('off'), reference)
   expect(violatedBy(judgement)).not.toContain('reboots-happen')
+})
+
+test('a window that is shut is not said to have held nothing up', () => {
+  const story = new LockStory(2)
+  const machines = story.setting.topology.machines.map((spec) => ({ ...spec, window: { start: '0:01', length: '1m' } }))
+  story.setting = { ...story.setting, topology: { machines }, startsAt: '2026-01-05T00:00:00Z' }
+  story.tell('m0', { kind: 'reboot.asked', machine: 'm0' })
+  expect(about(story.settle(300_000), 'reboots-happen')).toMatchObject({
+    violation: {
+      says: expect.stringContaining('its window was open for 01:00.0 at a stretch and nothing else held it up'),
+    },
+  })
 })

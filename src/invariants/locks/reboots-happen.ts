@@ -43,7 +43,7 @@ export const rebootsHappen: Invariant = {
       const configured = configurationsOf(view, spec.id).at(-1)?.at ?? 0
       const from = Math.max(need.at, goodSince, settle.at, free, turn, configured)
       const chance = open(view, spec, from, judged.at)
-      const what = `${spec.id} ${needWords(need)} at ${clock(need.at)} and has not rebooted, though nothing held it up since ${clock(from)}`
+      const what = `${spec.id} ${needWords(need)} at ${clock(need.at)} and has not rebooted, though ${chanceWords(chance, from, judged.at)}`
       if (chance < toleratedMs(view)) {
         // not for the window or its turn, but for the end of the run
         if (chance > judged.at - from - 1 && waitOf(view, spec.id) === undefined) late ??= what
@@ -58,6 +58,11 @@ export const rebootsHappen: Invariant = {
     return why === undefined ? held(met) : undecided(why)
   },
 }
+
+const chanceWords = (openMs: number, from: number, until: number): string =>
+  openMs > until - from - 1
+    ? `nothing held it up since ${clock(from)}`
+    : `since ${clock(from)} its window was open for ${clock(openMs)} at a stretch and nothing else held it up`
 
 /** Somebody else's server is seen to answer, and not what it holds. */
 function refusedLast(view: View, machine: MachineId): EventOf<'fleetlock.answered'> | undefined {
