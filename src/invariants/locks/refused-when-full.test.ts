@@ -19,7 +19,8 @@ describe('refused-when-full', () => {
   })
 
   test('is violated by a slot that nobody gets', () => {
-    const says = /^m2 was told at .* that the lock is taken, and there was a free slot all the time\.$/
+    const says =
+      /^m2 was told at .* that the lock is taken, and there was a free slot all the time: the semaphore was "max (2, held by m0|1, held by nobody)"\.$/
     breaks(refused(ofTwo().wait(10_000)), 'refused-when-full', says)
     breaks(refused(new LockStory(3).wait(10_000)), 'refused-when-full', says)
   })

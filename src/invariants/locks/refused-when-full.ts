@@ -4,6 +4,7 @@ import { eventsOf } from '../history/kinds.ts'
 import { stoodStill } from '../history/stood-still.ts'
 import { toldBy } from '../history/told-by.ts'
 import { each, type Invariant } from '../invariant.ts'
+import { show } from './explain.ts'
 import { semaphoresDuring } from './semaphores.ts'
 
 /**
@@ -23,7 +24,8 @@ export const refusedWhenFull: Invariant = {
       const known = semaphoresDuring(view, group, from, at + CLOCK_SLACK_MS)
       if (!known.every((semaphore) => semaphore !== undefined && semaphore.free > 0)) return undefined
       if (stoodStill(view, toldBy(busy), from, at)) return undefined
-      const says = `${by} was told at ${clock(at)} that the lock is taken, and there was a free slot all the time.`
+      const stood = semaphoresDuring(view, group, at, at).at(-1)
+      const says = `${by} was told at ${clock(at)} that the lock is taken, and there was a free slot all the time: the semaphore was "${show(stood)}".`
       return { says, at, events: [id] }
     }),
 }
