@@ -29,15 +29,10 @@ function explain(view: View): readonly Explanation[] {
   for (const versions of view.versions.values()) {
     for (const version of versions) {
       if (version.theirs) continue
-      const certain = byRevision.get(version.revision)
-      if (certain) {
-        const contradiction = contradicts(version, certain)
-        all.push({ version, attempt: certain, ...(contradiction === undefined ? {} : { contradiction }) })
-        continue
-      }
-      const attempt = likeliest(open, version)
+      const attempt = byRevision.get(version.revision) ?? likeliest(open, version) ?? ofNewHolder(view, open, version)
       if (attempt) open.delete(attempt)
-      all.push({ version, attempt })
+      const contradiction = attempt && contradicts(version, attempt)
+      all.push({ version, attempt, ...(contradiction === undefined ? {} : { contradiction }) })
     }
   }
   return all
@@ -49,6 +44,14 @@ function likeliest(open: ReadonlySet<Attempt>, version: Version): Attempt | unde
     (attempt) => attempt.begun.group === version.group && contradicts(version, attempt) === undefined,
   )
   return fitting.findLast(({ begun }) => begun.at <= version.event.at) ?? fitting[0]
+}
+
+/** Where none fits: a machine that is newly listed had asked for just that, and had no answer. It has taken its slot wrongly. */
+function ofNewHolder(view: View, open: ReadonlySet<Attempt>, { group, added, event }: Version): Attempt | undefined {
+  const last = view.attempts.findLast(
+    ({ begun }) => begun.group === group && added.includes(begun.by) && begun.at <= event.at,
+  )
+  return last?.begun.operation === 'acquire' && open.has(last) ? last : undefined
 }
 
 /** Why this attempt cannot have made this version; undefined: it can. */
