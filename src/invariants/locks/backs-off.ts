@@ -1,10 +1,11 @@
 import type { EventOf } from '../../history/event.ts'
 import type { Tuning } from '../../machine/tuning.ts'
-import { type Counted, type Invariant, both, each } from '../invariant.ts'
+import { type Counted, type Invariant, each } from '../invariant.ts'
 import { eventsAmong } from '../history/kinds.ts'
 import { onlyLooks } from '../history/applied.ts'
 import { clock } from '../history/clock.ts'
 import type { View } from '../history/view.ts'
+import { onSameCases } from './same-cases.ts'
 
 /**
  * Requests are counted over this many initial back-off intervals. Jitter at most halves a wait, so twice as many may fit in.
@@ -26,7 +27,7 @@ export const backsOff: Invariant = {
   promise: 'While it does not get the lock, no machine asks for it more often than its back-off lets it.',
   nature: 'safety',
   cases: 'fruitless request',
-  judge: (view) => both(neverTooMany(view), () => lessAndLess(view)),
+  judge: (view) => onSameCases(neverTooMany(view), () => lessAndLess(view)),
 }
 
 function neverTooMany(view: View): Counted {

@@ -1,5 +1,6 @@
 import { explanations, show } from './explain.ts'
 import { ordersDone } from './lock-orders.ts'
+import { onSameCases } from './same-cases.ts'
 import { both, each, type Invariant } from '../invariant.ts'
 import { clock } from '../history/clock.ts'
 
@@ -33,6 +34,6 @@ export const semaphoreConsistent: Invariant = {
         events: [begun.id, ended.id],
       })),
     )
-    return both(written, () => ordersDone(view))
+    return onSameCases(written, () => ordersDone(view))
   },
 }
