@@ -4,7 +4,7 @@ import type { EventOf, MachineId } from '../../history/event.ts'
 import { explanations } from './explain.ts'
 import type { Goal } from '../goal.ts'
 import { eventsOf } from '../history/kinds.ts'
-import type { View } from '../history/view.ts'
+import type { Version, View } from '../history/view.ts'
 
 export const lockGoals: readonly Goal[] = [
   {
@@ -65,7 +65,9 @@ export const lockGoals: readonly Goal[] = [
         (event) =>
           event.leader === null &&
           view.attempts.some(
-            ({ begun, ended }) => begun.at <= event.at && (ended === undefined || ended.at >= event.at),
+            // a leader that is granted the lock may go down in the millisecond of its answer
+            ({ begun, ended }) =>
+              begun.at <= event.at && event.at < (ended?.at ?? begun.at + view.tuning.callTimeoutMs),
           ),
       ),
   },
@@ -109,12 +111,19 @@ export const lockGoals: readonly Goal[] = [
           (attempt.ended === undefined ||
             (attempt.ended.outcome === 'unknown' && attempt.ended.at < version.event.at)) &&
           version.added.includes(attempt.begun.by) &&
-          view.versions
-            .get(version.group)
-            ?.some((later) => later.revision > version.revision && later.removed.includes(attempt.begun.by)),
+          isGivenBack(view, version, attempt.begun.by),
       )?.version.event,
   },
 ]
+
+/** By its holder, and not by an operator. */
+function isGivenBack(view: View, taken: Version, holder: MachineId): boolean {
+  const freed = explanations(view).find(
+    ({ version }) =>
+      version.group === taken.group && version.revision > taken.revision && version.removed.includes(holder),
+  )
+  return freed?.attempt?.begun.by === holder
+}
 
 const isPowerCut = ({ why }: EventOf<'machine.off'>): boolean => why === 'power-cut'
 
