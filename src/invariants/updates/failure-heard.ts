@@ -5,6 +5,7 @@ import { eventsAmong, hasSlots } from '../history/kinds.ts'
 import { clock } from '../history/clock.ts'
 import type { View } from '../history/view.ts'
 import { declinesTold } from './declines-told.ts'
+import { grantsOf } from './instances.ts'
 import { reportCameLate } from './late-reports.ts'
 
 type Failed = EventOf<'update.failed'> | EventOf<'update.refused'>
@@ -29,7 +30,7 @@ export const failureHeard: Invariant = {
 const failuresHeard = (view: View) =>
   each(answersAfter(view), ({ failed, checked }) => {
     if (checked.result !== 'denied' || checked.why !== APP_STATUS.updateInProgress) return undefined
-    if (reportCameLate(view, failed.at, checked)) return undefined
+    if (isGrantedAnew(view, failed, checked) || reportCameLate(view, failed.at, checked)) return undefined
     const { machine, version, at } = failed
     return {
       says: `${machine} was told at ${clock(checked.at)} that its update is in progress, though that to ${version} had failed at ${clock(at)}.`,
@@ -37,6 +38,12 @@ const failuresHeard = (view: View) =>
       events: [failed.id, checked.id],
     }
   })
+
+/** Then it is the new update that the machine is taken to be at, and `grant-heard` speaks of that. */
+const isGrantedAnew = (view: View, failed: Failed, checked: Answer['checked']): boolean =>
+  (grantsOf(view).get(failed.machine) ?? []).some(
+    ({ track, event }) => track === checked.track && failed.at < event.at && event.at <= checked.at,
+  )
 
 const TELLING = ['update.failed', 'update.refused', 'update.installed', 'update.checked', 'machine.configured'] as const
 

@@ -27,7 +27,7 @@ export const grantHeard: Invariant = {
       if (reportCameLate(view, granted.at, checked)) return undefined
       const { machine, version, at } = granted
       return {
-        says: `${machine} was told at ${clock(checked.at)} that its update is in progress, though it had never heard of ${version}, which it was granted at ${clock(at)}.`,
+        says: `${machine} was told at ${clock(checked.at)} that its update is in progress, though it had never heard that it was granted ${version} at ${clock(at)}.`,
         at: checked.at,
         events: [granted.id, checked.id],
       }

@@ -20,7 +20,7 @@ describe('grant-heard', () => {
     breaks(
       unheard().denied('m0', IN_PROGRESS),
       'grant-heard',
-      /^m0 was told at 00:00\.0 that its update is in progress, though it had never heard of 2\.0\.0, which it was granted at 00:00\.0\.$/,
+      /^m0 was told at 00:00\.0 that its update is in progress, though it had never heard that it was granted 2\.0\.0 at 00:00\.0\.$/,
     ))
 
   test('holds where it is offered the update again, and for one that is at it', () => {

@@ -32,10 +32,15 @@ const KINDS: Partial<Record<Status, string>> = {
 }
 
 function* toldOf(view: View) {
+  const grants = new Set<string>()
   for (const version of instancesOf(view)) {
     const { instance, previous } = version
     if (instance === undefined) continue
-    const kind = isGrant(version) ? 'update-granted' : isNews(instance, previous) ? KINDS[instance.status] : undefined
+    // a write may bring back a grant that a late one had overwritten: it was logged when it was made
+    const grant = `${version.event.key} ${instance.lastUpdateVersion} ${instance.grantedAt}`
+    const isNew = isGrant(version) && !grants.has(grant)
+    grants.add(grant)
+    const kind = isNew ? 'update-granted' : isNews(instance, previous) ? KINDS[instance.status] : undefined
     if (kind !== undefined) yield { version, instance, kind }
   }
 }
