@@ -52,7 +52,7 @@ function tooOften(
   const [first] = same
   if (first === undefined || same.length < AT_MOST) return undefined
   return {
-    says: `${machine} downloaded the payload of ${version} in vain ${same.length + 1} times from ${clock(first.at)} to ${clock(at)}.`,
+    says: `${machine} tried the payload of ${version} in vain ${same.length + 1} times from ${clock(first.at)} to ${clock(at)}.`,
     at,
     events: [first.id, id],
   }
@@ -68,7 +68,7 @@ function tooSoon(view: View, before: readonly Failed[], event: Failed, waitMs: n
   // an operator may have changed the offer, and then it is another payload
   if (eventsAmong(view, 'step.applied').some((step) => first.at <= step.at && step.at <= at)) return undefined
   return {
-    says: `${machine} had downloaded the payload of ${version} in vain ${IN_A_ROW} times in a row by ${clock(last.at)}, and did so again at ${clock(at)} already.`,
+    says: `${machine} had tried the payload of ${version} in vain ${IN_A_ROW} times in a row by ${clock(last.at)}, and did so again at ${clock(at)} already.`,
     at,
     events: [last.id, id],
   }

@@ -24,7 +24,10 @@ export const fallbacksHonest: Invariant = {
 }
 
 /** When the release was written, if no boot since can have been one of it. */
-function untriedUntil(said: EventOf<'update.rolled-back'>, trace: readonly MachineEvent[]): MachineEvent | undefined {
+export function untriedUntil(
+  said: EventOf<'update.rolled-back'>,
+  trace: readonly MachineEvent[],
+): MachineEvent | undefined {
   const before = trace.slice(0, trace.indexOf(said))
   const from = before.findLastIndex((event) => event.kind === 'slot.written' && event.version === said.version)
   if (from === -1) return undefined

@@ -72,3 +72,36 @@ describe('goals of updates', () => {
     expect(met(not(offered()), id)).toBe(false)
   })
 })
+
+describe('no goal says more than has happened', () => {
+  const declined = (story: Story): Story => {
+    story.tell('m0', {
+      kind: 'update.checked',
+      machine: 'm0',
+      track: 'alpha',
+      result: 'update',
+      version: '2.0.0',
+      why: 'not now',
+    })
+    return story
+  }
+
+  test('nobody goes back from what was never booted', () => {
+    const story = offered().install('m0', '2.0.0')
+    story.tell('m0', { kind: 'update.rolled-back', machine: 'm0', version: '2.0.0' })
+    expect(met(story, 'boot-fallback')).toBe(false)
+  })
+
+  test('an update that was put off was not broken off', () =>
+    expect(met(declined(offered()).install('m0', '2.0.0'), 'update-resumed')).toBe(false))
+
+  test('an offer of what is installed begins no update', () =>
+    expect(met(powerCut(declined(offered().install('m0', '2.0.0'))), 'power-cut-in-update')).toBe(false))
+
+  test('a payload that was refused may have been as declared', () =>
+    expect(
+      offered()
+        .judged()
+        .goals.find(({ id }) => id === 'payload-refused')?.says,
+    ).not.toContain('declared'))
+})

@@ -1,13 +1,16 @@
 // The goals of updates. Each is a pure function of a history.
 
 import type { Event, EventOf, MachineId } from '../../history/event.ts'
+import { GOES_ON } from '../../updates/omaha/codes.ts'
 import { type Catalogue, CHANNEL_ORDER, channelOf, packageOf } from '../../updates/rollout/catalogue.ts'
 import { configurationsOf } from '../history/configurations.ts'
 import { failuresOf } from './failures.ts'
+import { untriedUntil } from './fallbacks-honest.ts'
 import type { Goal } from '../goal.ts'
 import { instancesOf } from './instances.ts'
 import { eventsAmong, eventsOf, hasSlots } from '../history/kinds.ts'
 import { cataloguesOf, newer } from './releases.ts'
+import { traceOf } from '../history/traces.ts'
 import type { View } from '../history/view.ts'
 
 export const updateGoals: readonly Goal[] = [
@@ -15,13 +18,15 @@ export const updateGoals: readonly Goal[] = [
     id: 'boot-fallback',
     says: 'a machine went back to the release that it ran before',
     met(view) {
-      const all = [...failuresOf(view).failed.values()].flatMap((versions) => [...versions.values()])
+      const all = [...failuresOf(view).failed.values()]
+        .flatMap((versions) => [...versions.values()])
+        .filter((event) => event.kind !== 'update.rolled-back' || !untriedUntil(event, traceOf(view, event.machine)))
       return all.reduce<Event | undefined>((first, event) => (first && first.at <= event.at ? first : event), undefined)
     },
   },
   {
     id: 'payload-refused',
-    says: 'a payload came whole that was not what was declared, and was refused',
+    says: 'a payload came whole and was refused',
     met: (view) => eventsOf(view, 'update.refused')[0],
   },
   {
@@ -103,8 +108,9 @@ export const updateGoals: readonly Goal[] = [
 
 const OFFERS_AND_ENDS = ['update.checked', 'update.installed', 'update.failed', 'update.refused'] as const
 
+/** One that the machine takes: of any other it says why not. */
 const isOffer = (event: Event): event is EventOf<'update.checked'> =>
-  event.kind === 'update.checked' && event.result === 'update'
+  event.kind === 'update.checked' && event.result === 'update' && (event.why === undefined || event.why === GOES_ON)
 
 type End = EventOf<'update.installed'> | EventOf<'update.failed'> | EventOf<'update.refused'>
 const isEnd = (event: Event): event is End =>

@@ -71,7 +71,7 @@ describe('downloads-back-off', () => {
     breaks(
       refuse(stepped(refuse(offered(), 4)), 5),
       'downloads-back-off',
-      /^m0 downloaded the payload of 2\.0\.0 in vain 9 times from 00:00\.0 to 00:00\.0\.$/,
+      /^m0 tried the payload of 2\.0\.0 in vain 9 times from 00:00\.0 to 00:00\.0\.$/,
     ))
 
   const evenly = (story: Story, times: number): Story => {
