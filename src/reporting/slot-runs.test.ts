@@ -67,6 +67,25 @@ describe('runs of a slot', () => {
     expect(runsOf(history)[0]?.fellBackFrom).toBe('1.1.0')
   })
 
+  test.each([
+    ['does not count of a release that it never tried', false, undefined],
+    ['counts where a power cut in the boot loader may have taken the try', true, '1.1.0'],
+  ])('its word %s', (_, isCut, from) => {
+    const history = updated()
+    if (isCut) history.add(120_500, 'm0.2', { kind: 'boot.started', machine: 'm0', boot: 2 })
+    history.bootSlot(121_000, 'm0', 'a', '1.0.0', 45_000)
+    history.add(200_000, 'm0.2', { kind: 'update.rolled-back', machine: 'm0', version: '1.1.0' })
+    expect(runsOf(history)[1]?.fellBackFrom).toBe(from)
+  })
+
+  test('a new machine has not fallen back from what the one before it tried', () => {
+    const history = updated()
+    history.bootSlot(121_000, 'm0', 'b', '1.1.0')
+    history.add(150_000, 'world', { kind: 'machine.on', machine: 'm0', disk: 'new' })
+    history.bootSlot(151_000, 'm0', 'a', '1.0.0', 45_000)
+    expect(runsOf(history)[2]).not.toHaveProperty('fellBackFrom')
+  })
+
   test('a machine with nothing to boot is lost until it is switched on again', () => {
     const events = updatesSample().events
     expect(updateLives(events).get('m4')?.lost).toEqual([{ from: 227_500 }])

@@ -41,6 +41,12 @@ class Life implements UpdateLife {
   readonly lost: { from: number; to?: number }[] = []
   /** Installed since the last boot. */
   #installed = new Set<SlotName>()
+  /** Written, and no boot since can have been one of it: whatever the machine says, it has not fallen back from this. */
+  #untried: string | undefined
+  /** The boot loader has begun, and not said what it starts. */
+  #isLoading = false
+  /** It has taken the place of the machine whose run is the last. */
+  #isNew = false
   #boot = 0
   #isOn = false
 
@@ -53,12 +59,15 @@ class Life implements UpdateLife {
         if (run && event.boot === this.#boot) run.good = true
         return
       }
+      case 'slot.written':
+        this.#untried = event.version
+        return
       case 'update.installed':
         this.#installed.add(event.slot)
         return
       case 'update.rolled-back': {
         const run = this.runs.at(-1)
-        if (run && this.#isOn) run.fellBackFrom ??= event.version
+        if (run && this.#isOn && event.version !== this.#untried) run.fellBackFrom ??= event.version
         return
       }
       case 'boot.lost':
@@ -68,7 +77,11 @@ class Life implements UpdateLife {
       case 'machine.off':
         return this.#stop(event.at)
       case 'machine.on':
+        this.#isNew ||= event.disk === 'new'
+        return this.#end(event.at)
       case 'boot.started':
+        if (this.#isLoading) this.#untried = undefined
+        this.#isLoading = true
         return this.#end(event.at)
       default:
         return
@@ -81,7 +94,7 @@ class Life implements UpdateLife {
    */
   #begin({ at, slot, version, boot }: Extract<Event, { readonly kind: 'boot.slot' }>, index: number): void {
     this.#end(at)
-    const before = this.runs.at(-1)
+    const before = this.#isNew ? undefined : this.runs.at(-1)
     const away = before?.slot === slot ? before.fellBackFrom : before?.good === false ? before.version : undefined
     const back = this.#installed.has(slot) ? undefined : away
     this.runs.push({
@@ -93,6 +106,9 @@ class Life implements UpdateLife {
       ...(back === undefined ? {} : { fellBackFrom: back }),
     })
     this.#installed = new Set()
+    if (version === this.#untried) this.#untried = undefined
+    this.#isLoading = false
+    this.#isNew = false
     this.#boot = boot
     this.#isOn = true
   }
