@@ -3,7 +3,7 @@ import { type Boot, bootsOf, everyBootOf, runs } from '../history/boots.ts'
 import { clock } from '../history/clock.ts'
 import type { View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
-import { grantsOf } from './instances.ts'
+import { type Grant, grantsOf } from './instances.ts'
 import { nextOf } from './release-due.ts'
 import { catalogueAt } from './releases.ts'
 
@@ -19,17 +19,21 @@ export const floorsPassed: Invariant = {
   judge(view) {
     const updated = everyBootOf(view).filter(({ event, fresh }) => event.payload !== null && fresh)
     return each(updated, (boot) => {
-      const floor = jumpedOver(view, boot)
-      if (floor === undefined) return undefined
+      const jump = jumpedOver(view, boot)
+      if (jump === undefined) return undefined
+      const { floor, grant } = jump
       const { event } = boot
       const says = `${event.machine} booted ${runs(boot)} at ${clock(event.at)}, and was never given the floor ${floor} before.`
-      return { says, at: event.at, events: [event.id] }
+      return { says, at: event.at, events: [grant.event.id, event.id] }
     })
   },
 }
 
-/** The floor that should have come first; undefined: none. */
-function jumpedOver(view: View, { event, writing }: Boot): string | undefined {
+/** The floor that should have come first, and what was granted instead; undefined: none. */
+function jumpedOver(
+  view: View,
+  { event, writing }: Boot,
+): { readonly floor: string; readonly grant: Grant } | undefined {
   const { machine, version } = event
   const latest = (writing ?? event).at + view.tuning.callTimeoutMs
   const grant = grantsOf(view)
@@ -43,5 +47,5 @@ function jumpedOver(view: View, { event, writing }: Boot): string | undefined {
     ?.findLast((boot) => boot.event.at <= grant.event.at)
   if (catalogue === undefined || group === undefined || ran === undefined) return undefined
   const next = nextOf({ catalogue, group, target: version }, ran.event.version)
-  return next === version ? undefined : next
+  return next === undefined || next === version ? undefined : { floor: next, grant }
 }

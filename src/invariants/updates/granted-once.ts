@@ -19,16 +19,18 @@ export const grantedOnce: Invariant = {
     'A machine that is at an update, waits for its reboot or has fallen back from it is not granted that release anew.',
   nature: 'safety',
   cases: 'grant',
-  judge: (view) => each(instancesOf(view).filter(isGrant), (grant) => whileAtIt(grant) ?? afterFallback(view, grant)),
+  judge: (view) =>
+    each(instancesOf(view).filter(isGrant), (grant) => whileAtIt(view, grant) ?? afterFallback(view, grant)),
 }
 
-function whileAtIt({ instance, previous, event }: InstanceVersion): Violation | undefined {
+function whileAtIt(view: View, { instance, previous, event }: InstanceVersion): Violation | undefined {
   if (!previous?.updateInProgress || instance?.lastUpdateVersion !== previous.lastUpdateVersion) return undefined
   const { machine, track, lastUpdateVersion: version } = previous
+  const before = instancesOf(view).find((one) => one.instance === previous)
   return {
     says: `${machine} of ${track} was granted ${version} anew at ${clock(event.at)}, though it ${previous.status === 'Installed' ? 'had installed that and waited for its reboot' : 'was at that update'}.`,
     at: event.at,
-    events: [event.id],
+    events: [...(before ? [before.event.id] : []), event.id],
   }
 }
 

@@ -33,20 +33,27 @@ export const rolloutRate: Invariant = {
       tracks.set(name, track)
       const granted = isGrant(version)
       if (granted) judged++
-      const why = instance && granted && excess(view, track, version, instance)
+      const over = instance && granted && excess(view, track, version, instance)
       track.put((instance ?? previous)?.machine ?? '', instance)
-      if (!why) continue
+      if (!over) continue
+      const { why, counted = [] } = over
       const { machine, lastUpdateVersion } = instance
       const at = (instance.grantedAt ?? 0) - startOf(view.startsAt)
       return violated({
         says: `${machine} of ${name} was granted ${lastUpdateVersion} at ${clock(at)}, in revision ${revision}, though ${why}.`,
         at: event.at,
-        events: [event.id],
+        events: [...counted.flatMap((other) => grantOf(view, other) ?? []), event.id],
       })
     }
     return held(judged)
   },
 }
+
+/** The id of the write in which the machine was granted what it has here. */
+const grantOf = (view: View, { machine, track, grantedAt }: Instance): string | undefined =>
+  instancesOf(view).find(
+    ({ instance }) => instance?.machine === machine && instance.track === track && instance.grantedAt === grantedAt,
+  )?.event.id
 
 /** The instances of a track whose grants can still count, and who has tried what. */
 class Track {
@@ -81,17 +88,18 @@ class Track {
     machine: MachineId,
     at: number,
     { periodMs, updateTimeoutMs }: Policy,
-  ): Record<'recent' | 'inProgress' | 'timedOut', number> {
-    let recent = 0
-    let inProgress = 0
-    let timedOut = 0
-    for (const { machine: other, grantedAt = -Infinity, lastCheckAt, updateInProgress } of this.granted.values()) {
+  ): Record<'recent' | 'inProgress' | 'timedOut', readonly Instance[]> {
+    const recent: Instance[] = []
+    const inProgress: Instance[] = []
+    const timedOut: Instance[] = []
+    for (const instance of this.granted.values()) {
+      const { machine: other, grantedAt = -Infinity, lastCheckAt, updateInProgress } = instance
       const ageMs = at - grantedAt
       if (ageMs > this.#longest && !updateInProgress) this.granted.delete(other)
       if (other === machine || at - lastCheckAt >= DAY_MS) continue
-      if (ageMs < periodMs) recent++
-      if (updateInProgress && ageMs <= updateTimeoutMs) inProgress++
-      else if (updateInProgress) timedOut++
+      if (ageMs < periodMs) recent.push(instance)
+      if (updateInProgress && ageMs <= updateTimeoutMs) inProgress.push(instance)
+      else if (updateInProgress) timedOut.push(instance)
     }
     return { recent, inProgress, timedOut }
   }
@@ -115,14 +123,14 @@ function excess(
   track: Track,
   { revision, previous }: InstanceVersion,
   { machine, track: name, grantedAt: at = 0 }: Instance,
-): string | undefined {
+): { readonly why: string; readonly counted?: readonly Instance[] } | undefined {
   // The policy before this revision: the transaction of a grant may also stop the group for later requests.
   const catalogue = catalogueAt(view, revision - 1)
   const group = catalogue && groupOf(catalogue, name)
   if (!catalogue || !group) return undefined
   const { policy } = group
-  if (!policy.updatesEnabled) return 'updates were disabled'
-  if (policy.officeHours && !isAtOffice(policy.timeZone, at)) return 'it was not within office hours'
+  if (!policy.updatesEnabled) return { why: 'updates were disabled' }
+  if (policy.officeHours && !isAtOffice(policy.timeZone, at)) return { why: 'it was not within office hours' }
   if (policy.maxUpdatesPerPeriod >= UNLIMITED && !policy.safeMode) return undefined
   const target = channelOf(catalogue, group.channel)?.version ?? ''
   // A request may report that the first try failed and be granted the next one: nothing in between is stored.
@@ -130,8 +138,14 @@ function excess(
   const max = isFirst ? 1 : policy.maxUpdatesPerPeriod
   const limit = isFirst ? 'the limit was 1 until one machine had tried it' : `the limit was ${max}`
   const { recent, inProgress, timedOut } = track.count(machine, at, policy)
-  if (recent >= max) return `${limit}, and ${recent} had been granted within the ${policy.periodMs} ms before`
-  if (inProgress >= max) return `${limit}, and ${inProgress} were in progress`
-  if (policy.safeMode && timedOut >= max) return `${limit}, and ${timedOut} had run out of time in safe mode`
+  if (recent.length >= max)
+    return {
+      counted: recent,
+      why: `${limit}, and ${recent.length} had been granted within the ${policy.periodMs} ms before`,
+    }
+  if (inProgress.length >= max)
+    return { counted: inProgress, why: `${limit}, and ${inProgress.length} were in progress` }
+  if (policy.safeMode && timedOut.length >= max)
+    return { counted: timedOut, why: `${limit}, and ${timedOut.length} had run out of time in safe mode` }
   return undefined
 }

@@ -1,6 +1,6 @@
 import type { EventOf, MachineId } from '../../history/event.ts'
 import { clock } from '../history/clock.ts'
-import { eventsAmong, hasSlots } from '../history/kinds.ts'
+import { eventsAmong, eventsOf, hasSlots } from '../history/kinds.ts'
 import type { View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
 
@@ -19,7 +19,12 @@ export const wholeSlotsBoot: Invariant = {
     each(loadedBy(view), (loaded) => {
       if (loaded.kind === 'boot.slot') return undefined
       const { machine, at, id } = loaded
-      return { says: `${machine} was to boot a slot that held nothing whole at ${clock(at)}.`, at, events: [id] }
+      const writing = eventsOf(view, 'slot.writing').findLast((one) => one.machine === machine && one.at <= at)
+      return {
+        says: `${machine} was to boot a slot that held nothing whole at ${clock(at)}.`,
+        at,
+        events: [...(writing ? [writing.id] : []), id],
+      }
     }),
 }
 
