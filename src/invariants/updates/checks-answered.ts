@@ -1,4 +1,4 @@
-import type { EventOf } from '../../history/event.ts'
+import type { EventOf, MachineId } from '../../history/event.ts'
 import { machineOf } from '../../machine/topology.ts'
 import { APP_STATUS } from '../../updates/omaha/codes.ts'
 import { isCalm } from '../history/calm.ts'
@@ -7,6 +7,8 @@ import { inForce } from '../history/configurations.ts'
 import { eventsOf } from '../history/kinds.ts'
 import type { View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
+
+type Checked = EventOf<'update.checked'>
 
 /**
  * Whoever is not answered asks again later, so that nothing shows but the time that is lost. Source: flatcar/nebraska #466 (a sound
@@ -18,8 +20,9 @@ export const checksAnswered: Invariant = {
   nature: 'safety',
   cases: 'check',
   judge: (view) =>
-    each(undisturbed(view), ({ machine, result, why = result, at, id }) => {
-      if (result !== 'no-answer' && why !== APP_STATUS.internal) return undefined
+    each(undisturbed(view), (checked) => {
+      if (isAnswered(checked)) return undefined
+      const { machine, result, why = result, at, id } = checked
       const calm = `at ${clock(at)}, though nothing disturbed the cluster: ${why}.`
       const says =
         result === 'no-answer' && eventsOf(view, 'updates.on-trial').length > 0
@@ -33,13 +36,21 @@ export const checksAnswered: Invariant = {
 const EITHER =
   'That happened to the check, or to the report of events before it: a machine does not ask until that is heard.'
 
-/** The checks of the cluster's own server that began and ended in calm: before it asks, a machine reports. */
-const undisturbed = (view: View): readonly EventOf<'update.checked'>[] =>
-  eventsOf(view, 'update.checked').filter(({ machine, track, at }) => {
+const isAnswered = ({ result, why }: Checked): boolean => result !== 'no-answer' && why !== APP_STATUS.internal
+
+/**
+ * The checks of the cluster's own server that began and ended in calm: before it asks, a machine reports. The start of the cluster is
+ * over for a machine with its first answer, if nothing has happened since.
+ */
+function* undisturbed(view: View): Generator<Checked> {
+  const started = view.phases.get('storm')?.at ?? Infinity
+  const answered = new Set<MachineId>()
+  for (const checked of eventsOf(view, 'update.checked')) {
+    const { machine, track, at } = checked
     const spec = machineOf(view.topology, machine)
-    return (
-      spec !== undefined &&
-      inForce(view, spec, at).channel === track &&
-      isCalm(view, at - 3 * view.tuning.callTimeoutMs, at)
-    )
-  })
+    if (spec === undefined || inForce(view, spec, at).channel !== track) continue
+    const from = at - 3 * view.tuning.callTimeoutMs
+    if (isCalm(view, answered.has(machine) ? Math.max(from, started + 1) : from, at)) yield checked
+    if (at > started && isAnswered(checked)) answered.add(machine)
+  }
+}

@@ -1,8 +1,11 @@
 import type { EventOf, MachineId } from '../../history/event.ts'
 import { machineOf } from '../../machine/topology.ts'
+import { APP_STATUS } from '../../updates/omaha/codes.ts'
 import type { Denial } from '../../updates/rollout/decision.ts'
 import { type Boot, bootsOf, runs } from '../history/boots.ts'
+import { isCalm } from '../history/calm.ts'
 import { clock } from '../history/clock.ts'
+import { heardBy } from '../history/clock-slack.ts'
 import { inForce } from '../history/configurations.ts'
 import { eventsOf } from '../history/kinds.ts'
 import { memoised } from '../history/memo.ts'
@@ -33,6 +36,9 @@ export const machinesKnown: Invariant = {
       const versions = known.get(machine)
       const asked = `${machine} asked for an update of ${track} at ${clock(at)} and was answered, and the update server`
       if (versions === undefined) return { says: `${asked} never knew it.`, at, events: [id] }
+      const knownAt = versions.firstFrom(0)?.event.at ?? 0
+      if (knownAt > heardBy(view, at) && isCalm(view, at, heardBy(view, at)))
+        return { says: `${asked} did not know it until ${clock(knownAt)}.`, at, events: [id] }
       const wrong = mistaken(view, checked, versions)
       return wrong && { says: `${asked} ${wrong.says}.`, at, events: [wrong.event.id, id] }
     })
@@ -42,10 +48,26 @@ export const machinesKnown: Invariant = {
 /** For whom there is nothing is known all the same. Others who are denied may have asked for a group that there is not. */
 const answersIn = (view: View): readonly Checked[] =>
   eventsOf(view, 'update.checked').filter(
-    ({ result, why }) => result === 'update' || result === 'no-update' || why === NOTHING_THERE,
+    (checked) =>
+      checked.result === 'update' ||
+      checked.result === 'no-update' ||
+      checked.why === NOTHING_THERE ||
+      isToldToWaitForWhatItRuns(view, checked),
   )
 
 const NOTHING_THERE: Denial = 'error-noPackageFound'
+
+/** Of an update that failed, was broken off or was never heard of, other promises speak. */
+function isToldToWaitForWhatItRuns(view: View, { machine, why, at }: Checked): boolean {
+  if (why !== APP_STATUS.updateInProgress) return false
+  const granted = knownOf(view).get(machine)?.lastUntil(heardBy(view, at))?.instance?.lastUpdateVersion
+  return granted !== undefined && granted === bootAt(view, machine, at)?.event.version
+}
+
+const bootAt = (view: View, machine: MachineId, at: number): Boot | undefined =>
+  bootsOf(view)
+    .get(machine)
+    ?.findLast(({ event }) => event.at <= at)
 
 /** All that was ever stored of each machine. */
 const knownOf = memoised((view: View): ReadonlyMap<MachineId, Timeline<InstanceVersion>> => {
@@ -60,14 +82,12 @@ function mistaken(
   versions: Timeline<InstanceVersion>,
 ): { readonly says: string; readonly event: InstanceVersion['event'] } | undefined {
   const spec = machineOf(view.topology, machine)
-  const boot = bootsOf(view)
-    .get(machine)
-    ?.findLast(({ event }) => event.at <= at)
+  const boot = bootAt(view, machine, at)
   if (spec === undefined || boot === undefined || inForce(view, spec, at).channel !== track) return undefined
   const { callTimeoutMs } = view.tuning
   const before = versions.lastUntil(at - callTimeoutMs)
   const lately = [...(before ? [before] : []), ...versions.between(at - callTimeoutMs, at + callTimeoutMs)]
-  const last = lately.at(-1)
+  const last = versions.lastUntil(at)
   if (last === undefined || lately.some(({ instance }) => instance === undefined || instance.track !== track))
     return undefined
   if (lately.every(({ instance }) => instance?.version !== boot.event.version))

@@ -7,6 +7,7 @@ import { clock } from '../history/clock.ts'
 import { heardBy } from '../history/clock-slack.ts'
 import { countWhere } from '../history/timeline.ts'
 import type { Violation } from '../verdict.ts'
+import { checkBegan } from './check-began.ts'
 import { cataloguesOf, groupAsked } from './releases.ts'
 import { stoodStill } from '../history/stood-still.ts'
 import type { View } from '../history/view.ts'
@@ -41,8 +42,13 @@ export const withdrawnNotOffered: Invariant = {
 const DISK_MS = 100
 
 /** A machine that does not take an offer may have told the server why, by a second call, before it notes the answer. */
-const decidedSince = ({ tuning }: View, at: number, why: string | undefined): number =>
-  at - (why === undefined ? 1 : 2) * tuning.callTimeoutMs - DISK_MS
+function decidedSince(view: View, checked: Answer['checked']): number {
+  const { at, why } = checked
+  const { callTimeoutMs } = view.tuning
+  // that call took no longer than the whole check
+  const heard = why === undefined ? at : Math.max(at - callTimeoutMs, checkBegan(view, checked) ?? -Infinity)
+  return heard - callTimeoutMs - DISK_MS
+}
 
 function offeredAllTheSame({ checked, withdrawn }: Answer): Violation | undefined {
   const { machine, result, version, at, id } = checked
@@ -56,8 +62,9 @@ function* barredOffers(view: View): Generator<Violation> {
   const versions = cataloguesOf(view)
   if (!versions.some(({ catalogue }) => catalogue?.packages.some((each) => each.blacklistedChannels))) return
   const upTo = (at: number): number => countWhere(versions, ({ event }) => (event?.at ?? -Infinity) <= at)
-  for (const { machine, track, result, version = '', why, at, id } of eventsOf(view, 'update.checked')) {
-    const decidedFrom = decidedSince(view, at, why)
+  for (const checked of eventsOf(view, 'update.checked')) {
+    const { machine, track, result, version = '', why, at, id } = checked
+    const decidedFrom = decidedSince(view, checked)
     if (result !== 'update' || why === GOES_ON || stoodStill(view, machine, decidedFrom, at)) continue
     const known = versions.slice(upTo(decidedFrom) - 1, upTo(heardBy(view, at)))
     if (!known.every(({ catalogue }) => catalogue && isBarred(catalogue, track, version))) continue
@@ -80,7 +87,7 @@ function* answersAfter(view: View): Generator<Answer> {
     const about = result === 'update' ? version : offered.get(machine)
     if (about !== undefined && result === 'update') offered.set(machine, about)
     const withdrawn = withdrawals.get(about ?? '')
-    const decidedFrom = decidedSince(view, at, why)
+    const decidedFrom = decidedSince(view, checked)
     if (withdrawn === undefined || withdrawn.at >= decidedFrom || stoodStill(view, machine, decidedFrom, at)) continue
     yield { checked, withdrawn }
   }
