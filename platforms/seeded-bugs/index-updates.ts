@@ -65,9 +65,9 @@ export const seededUpdates: readonly SeededBug[] = [
   }),
   ofUpdates({
     platform: stuckInstance,
-    caughtBy: 'updates-arrive',
+    caughtBy: 'machines-known',
     seenIn: 'flatcar/nebraska #303, #309',
-    atMostSteps: 6, // two releases that go up to stable one after the other
+    atMostSteps: 3,
   }),
   ofUpdates({
     platform: remembersTheDead,

@@ -88,6 +88,10 @@ function standing({ packages, channels, groups }: Catalogue): string {
   return [
     pointed.length === 0 ? 'no channel points at a release' : pointed.join(', '),
     ...(withdrawn.length === 0 ? [] : [`withdrawn ${withdrawn.join(', ')}`]),
+    ...packages.flatMap(({ version, floor }) => (floor === undefined ? [] : `${version} is a floor`)),
+    ...packages.flatMap(({ version, blacklistedChannels: barred = [] }) =>
+      barred.length === 0 ? [] : `${version} is barred from ${barred.join(', ')}`,
+    ),
     ...(off.length === 0 ? [] : [`disabled for ${off.join(', ')}`]),
   ].join('; ')
 }

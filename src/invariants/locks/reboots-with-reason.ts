@@ -36,7 +36,10 @@ function* begunIn(view: View): Generator<Begun> {
     else if (kind === 'reboot.asked') {
       if (event.by === undefined || installed.has(source)) asked.add(source)
     } else if (event.strategy !== BY_OPERATOR) {
-      const says = `${machine} began to reboot at ${clock(at)}, though since it booted no update was installed and nobody had asked it to`
+      const lacks = installed.has(source)
+        ? 'neither its update engine nor anybody else'
+        : 'no update was installed and nobody'
+      const says = `${machine} began to reboot at ${clock(at)}, though since it booted ${lacks} had asked it to`
       yield { says: asked.has(source) ? undefined : says, at, id }
     }
   }

@@ -4,5 +4,5 @@ import type { Counted } from '../invariant.ts'
 export function onSameCases(first: Counted, second: () => Counted): Counted {
   if (first.kind !== 'holds') return first
   const other = second()
-  return other.kind === 'holds' ? first : other
+  return other.kind === 'holds' && other.judged <= first.judged ? first : other
 }
