@@ -130,11 +130,11 @@ const rooms = [
     room: 'reporting',
     code: [
       ...['history/codec\\.ts', 'schedule/(?:words|schedule|kinds|shortest)\\.ts', 'runtime/json\\.ts'],
-      ...['locksmith/semaphore\\.ts', 'machine/(?:topology|window)\\.ts'],
+      ...['locksmith/semaphore\\.ts', 'machine/(?:topology|window|window-times)\\.ts'],
       ...['updates/version\\.ts', 'updates/server/(?:keys|instance-codec)\\.ts'],
       ...['updates/rollout/(?:catalogue|catalogue-codec|policy)\\.ts', 'updates/omaha/denial\\.ts'],
       ...['fleet/registry/(?:keys|parse-key|codecs|replay)\\.ts', 'fleet/placement/(?:explain|cluster)\\.ts'],
-      ...['fleet/unit-file/parse\\.ts', 'invariants/history/(?:timeline|spans)\\.ts'],
+      ...['fleet/unit-file/(?:parse|typed|unit-file)\\.ts', 'invariants/history/(?:timeline|spans)\\.ts'],
       'containers/trial',
     ],
     types: ['history', 'invariants', 'schedule', 'machine', 'fleet/snapshot\\.ts', 'containers'],

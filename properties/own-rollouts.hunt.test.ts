@@ -79,10 +79,11 @@ test.each([
   ['etcd-quorum', clusterOf({ etcd: { machines: 3, channel: 'stable', boots: '8m' } }, { limits: { etcd: 2 } })],
 ])('one step is enough to break %s: units are up before it, and a release comes with its promotions', (id, own) => {
   const schedules = everyOne(own, 1)
-  const breaks = (schedule: Schedule): boolean => {
+  const broken: string[] = []
+  for (const schedule of schedules.at(0)) {
     const tried = played(schedule)
+    if (broken.push(...violatedBy(tried.judgement)) > 0) break
     schedules.saw(tried)
-    return violatedBy(tried.judgement).includes(id)
   }
-  expect(schedules.at(0).some(breaks)).toBe(true)
+  expect(broken).toContain(id)
 })

@@ -5,9 +5,9 @@ import { reboots } from '../actions/ask-reboot.ts'
 import type { Topology } from '../machine/topology.ts'
 import { ownSettings } from '../schedule/arbitrary.ts'
 import { withFleetTimesIfNeeded } from '../schedule/fleet-arbitrary.ts'
-import { firstReleaseToAll } from '../schedule/release-to-all.ts'
 import type { Operation, Schedule } from '../schedule/schedule.ts'
 import { atWork, type AtWorkOptions, bare, followedBy, whenWindowsOpen } from './at-work.ts'
+import { firstReleaseToAll } from './release-to-all.ts'
 
 /** None where clusters are drawn, or where somebody has asked for few steps. */
 export function plainRollouts(options: AtWorkOptions): readonly Schedule[] {

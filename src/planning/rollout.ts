@@ -2,6 +2,7 @@
 // differs from one to the next is that time, and all that chance decides: when a machine asks for updates, who gets the lock.
 
 import type { SetPolicy } from '../actions/set-policy.ts'
+import { followedIn, ownChannelsAdded, releaseToAll } from '../harness/release-to-all.ts'
 import type { Setting } from '../machine/setting.ts'
 import { groupsOf, hasUpdates, type MachineSpec, membersOf, type Topology } from '../machine/topology.ts'
 import { startingAt, zoneOf } from '../machine/window.ts'
@@ -10,7 +11,6 @@ import { timesOf } from '../machine/window-times.ts'
 import type { MachineId } from '../history/event.ts'
 import { RandomStream } from '../runtime/random.ts'
 import type { Limits } from '../schedule/own-policy.ts'
-import { followedIn, ownChannelsAdded, releaseToAll } from '../schedule/release-to-all.ts'
 import type { Schedule, Step } from '../schedule/schedule.ts'
 import { type Policy, SEEDED_POLICY } from '../updates/rollout/policy.ts'
 import { frozenMs, type Shortened, shortened, withoutBlackouts } from './blackouts.ts'

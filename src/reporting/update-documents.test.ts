@@ -1,5 +1,6 @@
 import { describe, expect, test } from '@jest/globals'
 import type { Event } from '../history/event.ts'
+import { decodeCatalogue, encodeCatalogue } from '../updates/rollout/catalogue-codec.ts'
 import { CATALOGUE_KEY, instanceKey, rolloutKey } from '../updates/server/keys.ts'
 import { describeEvent } from './event-words.ts'
 import { instanceDocument, updatesSample } from './sample-updates.ts'
@@ -62,4 +63,11 @@ test('the server’s account of machines is told from what it offers', () => {
   expect(isServersAccount(instanceKey('stable', 'm0'))).toBe(true)
   expect(isServersAccount(rolloutKey('stable'))).toBe(true)
   expect(isServersAccount(CATALOGUE_KEY)).toBe(false)
+})
+
+test('a catalogue tells of its floors and blacklists', () => {
+  const catalogue = decodeCatalogue(catalogues[0]!)
+  const packages = catalogue.packages.map((each) => ({ ...each, floor: 'a new format', blacklistedChannels: ['beta'] }))
+  const words = describeEvent(put(CATALOGUE_KEY, encodeCatalogue({ ...catalogue, packages })))
+  expect(words).toContain('1.1.0 is a floor; 1.1.0 is barred from beta')
 })

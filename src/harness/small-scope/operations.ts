@@ -8,9 +8,9 @@ import type { Setting } from '../../machine/setting.ts'
 import type { Topology } from '../../machine/topology.ts'
 import { kinds, notApplicable, referencesIn, simplerSteps } from '../../schedule/kinds.ts'
 import { undoesPolicy } from '../../schedule/own-policy.ts'
-import { firstReleaseToAll } from '../../schedule/release-to-all.ts'
 import type { Operation, Step } from '../../schedule/schedule.ts'
 import { BEHAVIOURS } from '../../worlds/world.ts'
+import { firstReleaseToAll } from '../release-to-all.ts'
 
 /** Enough to come across every choice of a kind in a cluster of three. */
 const SAMPLES = 1_000

@@ -3,7 +3,7 @@
 import { LADDER } from '../actions/versions.ts'
 import type { Topology } from '../machine/topology.ts'
 import { CHANNEL_ORDER } from '../updates/rollout/catalogue.ts'
-import type { Operation } from './schedule.ts'
+import type { Operation } from '../schedule/schedule.ts'
 
 export const followedIn = ({ machines }: Topology): ReadonlySet<string> =>
   new Set(machines.flatMap(({ channel }) => channel ?? []))
