@@ -58,7 +58,10 @@ export const setPolicyAction: Action<SetPolicy> = {
       ? fc.record({ do: fc.constant('set-policy' as const), track: tracksOf(topology), policy: policies(tuning) })
       : undefined,
   words: ({ track, policy }) => {
-    const fields = Object.entries(policy).map(([field, value]) => `${field} ${JSON.stringify(value)}`)
+    // in the order in which they are read from a file, or a drawn run would not replay to the byte
+    const fields = Object.entries(policySchema.safeParse(policy).data ?? policy).map(
+      ([field, value]) => `${field} ${JSON.stringify(value)}`,
+    )
     return `set the policy of ${track}: ${fields.join(', ') || 'nothing'}`
   },
   notApplicable: (_, topology) => noUpdateServer(topology),

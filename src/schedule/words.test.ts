@@ -1,4 +1,7 @@
 import { expect, test } from '@jest/globals'
+import fc from 'fast-check'
+import { scheduleArbitrary } from './arbitrary.ts'
+import { formatSchedule, parseSchedule } from './codec.ts'
 import { describeStep } from './words.ts'
 import type { Step } from './schedule.ts'
 
@@ -17,7 +20,7 @@ test.each<[Step, string]>([
   ],
   [
     { when: at, do: 'set-policy', track: 'stable', policy: { safeMode: true, periodMs: 5 } },
-    'at 1500 ms: set the policy of stable: safeMode true, periodMs 5',
+    'at 1500 ms: set the policy of stable: periodMs 5, safeMode true',
   ],
   [{ when: at, do: 'mark-floor', version: '1.1.0', reason: 'r' }, 'at 1500 ms: make 1.1.0 a floor'],
   [{ when: at, do: 'check-for-update', machine: 'm1' }, 'at 1500 ms: have m1 check for an update'],
@@ -38,3 +41,9 @@ test.each<[Step, string]>([
     "when m0 is given an update: cut the update server's payloads short for 900 ms",
   ],
 ])('%j', (step, words) => expect(describeStep(step)).toBe(words))
+
+test('a drawn step has the words that it has once it was stored: they are in the history, which is to replay to the byte', () => {
+  for (const schedule of fc.sample(scheduleArbitrary({ updates: 'always' }), { seed: 1, numRuns: 300 })) {
+    expect(schedule.steps.map(describeStep)).toEqual(parseSchedule(formatSchedule(schedule)).steps.map(describeStep))
+  }
+})
