@@ -227,6 +227,6 @@ test('a container does not run while its image is pulled', () => {
     ),
   })
   expect(noteOf('services', worker, { apps: { worker: { pullMs: 20_000 } } })).toBe(
-    'worker.service: 1 of 1 ran all the time',
+    'worker.service: 1 of 1 ran all the time from 01:20.298 on',
   )
 })

@@ -40,6 +40,16 @@ describe('a service', () => {
     expect(words(until(begun(), 12_000))).toEqual(['web@.service: 2 of 2 answered all the time from 00:10.000 on'])
   })
 
+  test('of which one went down before the last was up', () => {
+    const fleet = begun()
+    fleet.submit(0, 'web@3.service', FILE)
+    fleet.place(1000, 'web@3.service', 'm2')
+    fleet.silent(11_000, ONE, 'm0')
+    fleet.answers(12_000, ONE, 'm0')
+    fleet.answers(13_000, 'web@3.service', 'm2')
+    expect(words(until(fleet, 90_000))).toEqual(['web@.service: 3 of 3 answered all the time from 00:13.000 on'])
+  })
+
   test('of which one never has a place, and the others are away together', () => {
     const fleet = begun()
     fleet.submit(0, 'web@3.service', FILE)

@@ -24,7 +24,7 @@ export interface Service {
     /** In which part of the time that followed all were there, from 0 to 1. */
     readonly share: number
     readonly fewest: number
-    /** When that was. Absent: most of the time in which they were to run came after it. */
+    /** When that was. Absent: most of the time in which they were to run came after it, and none had gone down before. */
     readonly late?: number
   }
 }
@@ -50,13 +50,14 @@ const spansOf = ({ life, answers, there }: Presence): readonly AvailableSpan[] =
 function timesOf(instances: readonly Presence[], end: number): Pick<Service, 'wanted' | 'most' | 'wasAway' | 'since'> {
   let [wanted, missing, before] = [0, 0, 0]
   let [mostWanted, most, fewest, all, whole] = [0, 0, Infinity, 0, 0]
-  let [wasAway, waitedMs, upAt] = [false, 0, 0]
+  let [wasAway, wentDown, waitedMs, upAt] = [false, false, 0, 0]
   for (const [at, change] of changesOf(instances, end)) {
     if (at > before && wanted > 0) {
       const there = wanted - missing
       mostWanted = Math.max(mostWanted, wanted)
       most = Math.max(most, there)
       wasAway ||= there === 0 && most > 0
+      wentDown ||= whole === 0 && missing > 0 && there < most
       if (missing > 0 && whole === 0) [waitedMs, upAt] = [waitedMs + at - before, at]
       else {
         all += at - before
@@ -68,7 +69,7 @@ function timesOf(instances: readonly Presence[], end: number): Pick<Service, 'wa
     missing += change.missing
     before = at
   }
-  const since = { share: whole / all, fewest, ...(waitedMs > all && { late: upAt }) }
+  const since = { share: whole / all, fewest, ...((wentDown || waitedMs > all) && { late: upAt }) }
   return { wanted: mostWanted, most, wasAway, ...(whole > 0 && { since }) }
 }
 

@@ -31,11 +31,11 @@ test('machines that are alike share a line, with all that their reboots and unit
 })
 
 const FILE =
-  '[Service]\nEnvironment=KEY=hidden\nExecStart=/bin/app \\\n  -e KEY="hidden too" shop\n[X-Fleet]\nGlobal=true\n'
+  '[Service]\nEnvironment=KEY=hidden\nExecStart=/bin/app \\\n  -e KEY="hidden too" --password hidden db://me:hidden@db\n[X-Fleet]\nGlobal=true\n'
 
 test('each file is there once, with its commands last and without the values of variables', () => {
   expect(settingWords(resultWith([], FILE, FILE, '[Service'))).toEqual([
-    'u0.service, u1.service (steps 1, 2): Global=true; ExecStart=/bin/app -e KEY=… shop',
+    'u0.service, u1.service (steps 1, 2): Global=true; ExecStart=/bin/app -e KEY=… --password … db://…@db',
     'u2.service (step 3): cannot be read',
   ])
 })

@@ -88,10 +88,14 @@ function optionsIn(file: string): string {
   }
 }
 
+/** After a `=`, after a flag that is called like a secret, and the user of a URL. */
+const VALUES =
+  /(=|(?<!\S)-[\w-]{0,40}(?:pass|secret|token|key)[\w-]{0,40} +)(?:"[^"]*"|'[^']*'|\S+)|(:\/\/)[^\s/]+(?=@)/gi
+
 /** `-e PASSWORD=…`: a summary is posted where more people read it than the file. */
 const withoutValues = (command: UnitOption): UnitOption => ({
   ...command,
-  value: command.value.replaceAll(/=(?:"[^"]*"|'[^']*'|\S+)/g, '=…'),
+  value: command.value.replaceAll(VALUES, '$1$2…'),
 })
 
 const some = (names: readonly (string | number)[]): string =>
