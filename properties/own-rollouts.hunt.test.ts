@@ -2,15 +2,17 @@
 
 import { expect, test } from '@jest/globals'
 import { ownUnits } from '../src/actions/unit-pool.ts'
+import type { AtWorkOptions } from '../src/harness/at-work.ts'
 import { Batches } from '../src/harness/draws.ts'
 import { violatedBy } from '../src/harness/judge.ts'
-import { plainRollouts } from '../src/harness/plain-rollouts.ts'
+import { Rollouts } from '../src/harness/rollouts.ts'
 import { everyOne } from '../src/harness/small-scope/clusters.ts'
 import { runTrialNow } from '../src/harness/trial.ts'
 import { reference } from '../src/machine/reference.ts'
 import type { ScheduleOptions } from '../src/schedule/arbitrary.ts'
 import { parseSchedule } from '../src/schedule/codec.ts'
 import { type Schedule, scheduleSchema } from '../src/schedule/schedule.ts'
+import { unitsBrought } from '../src/schedule/with-units.ts'
 import { simWorld } from '../src/worlds/sim/sim-world.ts'
 import { huntToTheEnd } from './hunts.ts'
 
@@ -22,11 +24,12 @@ function clusterOf(groups: object, more: ScheduleOptions = {}) {
 const WEB = '[Service]\nExecStart=/usr/bin/docker run --rm example/web\n'
 const replicas = (text: string) => ownUnits([1, 2, 3].map((nth) => ({ name: `web@${nth}.service`, text })))
 const SLOW = {
-  units: replicas(`${WEB}[X-Fleet]\nConflicts=web@*\n`),
+  units: replicas(`${WEB.replace('--rm', '--rm -p 80:80')}[X-Fleet]\nConflicts=web@*\n`),
   apps: { 'example/web': { answersAfterMs: 300_000 } },
 }
 const APP = { machines: 3, units: {} }
 
+const plainRollouts = (options: AtWorkOptions) => new Rollouts(options).plain
 const played = (schedule: Schedule) => runTrialNow(simWorld, scheduleSchema.parse(schedule), reference)
 
 test.each([
@@ -86,4 +89,29 @@ test.each([
     schedules.saw(tried)
   }
   expect(broken).toContain(id)
+})
+
+test('replicas that gather only while a machine is away are found among the first schedules', () => {
+  const own = clusterOf({ etcd: 3, app: { ...APP, machines: 4 } }, { units: replicas(WEB) })
+  const broken = (schedules: readonly Schedule[]) => schedules.flatMap((each) => violatedBy(played(each).judgement))
+  expect(broken(plainRollouts(own))).toEqual([])
+  const outages = new Batches(own, 1).at(0).filter((_, place) => place % 8 === 7)
+  expect(new Set(broken(outages))).toEqual(new Set(['replicas-available']))
+})
+
+test('a rollout has the units that the file starts, also from a template, and begins soon after they are up', () => {
+  const steps = [
+    ...['web@', 'tool@', 'db'].map((name) => ({ do: 'submit-unit', unit: `${name}.service`, file: WEB })),
+    ...['x', 'y', 'z'].map((name) => ({ do: 'start-unit', unit: `web@${name}.service` })),
+  ].map((step) => ({ when: { at: 0 }, machine: 'app-1', ...step }))
+  const groups = { etcd: 3, app: APP }
+  const { unitFiles = [], needNotRun } = unitsBrought(
+    parseSchedule(JSON.stringify({ seatrial: 'cluster', version: 1, groups, steps })),
+  )
+  const [rollout] = plainRollouts(clusterOf(groups, { units: ownUnits(unitFiles, needNotRun) }))
+  expect(rollout!.steps.flatMap((step) => ('unit' in step ? `${step.do} ${step.unit}` : []))).toEqual([
+    ...['x', 'y', 'z'].map((name) => `start-unit web@${name}.service`),
+    'load-unit db.service',
+  ])
+  expect(Object.values(rollout!.steps.at(-1)!.when)[0]).toBeLessThan(120_000)
 })

@@ -151,7 +151,7 @@ test('every short schedule is tried for each set of windows that are open togeth
   const cluster = clusterOf(split({ window: 'Sun 02:00 2h' }, { window: 'Sun 03:00 2h' }))
   const starts = ['2026-01-11T01:59:00Z', '2026-01-11T02:59:00Z']
   expect(startsAtOpenings(cluster)).toEqual(starts)
-  const schedules = everyOne({ world: simWorld, ...cluster, without: ['ask-reboot'] }, 1)
+  const schedules = everyOne({ world: simWorld, ...cluster, without: ['ask-reboot', 'publish'] }, 1)
   const first: Schedule[] = []
   for (const schedule of schedules.at(0)) {
     if (first.push(schedule) > starts.length) break

@@ -1,12 +1,14 @@
 // A cluster of one's own as it is on most days: its limits are set, and all of its units are up.
 
+import { templateOf, type Units } from '../actions/unit-pool.ts'
 import type { Setting } from '../machine/setting.ts'
 import { reference } from '../machine/reference.ts'
+import { firstFleetOf } from '../machine/topology.ts'
 import { startingAt, startOf } from '../machine/window.ts'
 import type { ScheduleOptions } from '../schedule/arbitrary.ts'
 import { startsAtOpenings } from '../schedule/own-calendar.ts'
 import { stepsFor } from '../schedule/own-policy.ts'
-import type { Operation, Schedule } from '../schedule/schedule.ts'
+import type { Operation, Schedule, Step } from '../schedule/schedule.ts'
 import { withUnits } from '../schedule/with-units.ts'
 import type { InstantWorld } from '../worlds/world.ts'
 import { runTrialNow } from './trial.ts'
@@ -32,16 +34,25 @@ export const bare = (setting: Setting, { limits }: ScheduleOptions): Opening => 
 export function atWork(setting: Setting, options: AtWorkOptions): Opening | undefined {
   const { world, units, without = [] } = options
   if (units?.own === undefined || without.includes('start-unit')) return undefined
-  const { files, needNotRun: notRunning } = units.own
-  const expect = notRunning.length > 0 && { expect: { violated: [], notRunning } }
-  const schedule = withUnits({ ...bare(setting, options).schedule, ...expect }, files)
+  const schedule = withOwnUnits(bare(setting, options).schedule, units.own)
   if (schedule === undefined) return undefined
-  const { events, endedAt } = runTrialNow(world, schedule, reference).recording
+  const { events } = runTrialNow(world, schedule, reference).recording
   const stormAt = events.find((event) => event.kind === 'phase' && event.phase === 'storm')?.at ?? 0
-  const readyAt = 1000 * Math.ceil((endedAt - stormAt) / 1000)
+  // not the end of the run, which waits for checks for updates too: a window may be over by then
+  const upAt = events.findLast(({ kind }) => kind.startsWith('unit.'))?.at ?? stormAt
+  const readyAt = 1000 * Math.ceil((upAt - stormAt + 2 * setting.tuning.callTimeoutMs) / 1000)
   // a step that is due after the storm never takes place
   const tuning = { ...setting.tuning, stormMs: Math.max(setting.tuning.stormMs, 2 * readyAt) }
   return { schedule: { ...schedule, tuning }, readyAt }
+}
+
+/** A template without instances gets one for each machine. What need not run is only loaded, for systemd to start where another needs it. */
+function withOwnUnits(schedule: Schedule, { files, needNotRun }: NonNullable<Units['own']>): Schedule | undefined {
+  const used = files.filter(({ name }) => templateOf(name) !== name || !needNotRun.includes(name))
+  const steps = withUnits(schedule, used, firstFleetOf(schedule.topology).length)?.steps.map((step): Step =>
+    step.do === 'start-unit' && needNotRun.includes(step.unit) ? { ...step, do: 'load-unit' } : step,
+  )
+  return steps && { ...schedule, steps }
 }
 
 /** Ready just as a window opens, once for each set of windows that are ever open together: while all are shut, nothing can be said. */

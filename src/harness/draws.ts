@@ -10,15 +10,18 @@ import { scheduleArbitrary, type ScheduleOptions } from '../schedule/arbitrary.t
 import type { Schedule } from '../schedule/schedule.ts'
 import type { InstantWorld } from '../worlds/world.ts'
 import { MOST_MACHINES } from './minimise/stories.ts'
-import { plainRollouts } from './plain-rollouts.ts'
+import { Rollouts } from './rollouts.ts'
 
 /** So many schedules in each. */
 export const BATCH = 64
 
+/** Of the schedules on a cluster with units of one's own, so many are rollouts during an outage. */
+const OUTAGE_ONE_IN = 8
+
 interface DrawOptions extends ScheduleOptions {
   /** What is to be tried: a lock daemon of one's own may know nothing of some policies. Absent: the reference. */
   readonly platform?: Platform
-  /** With one, plain rollouts on a cluster of one's own are among the first. Absent: all are drawn. */
+  /** With one, rollouts on a cluster of one's own are among the schedules. Absent: all are drawn. */
   readonly world?: InstantWorld
 }
 
@@ -26,12 +29,11 @@ interface DrawOptions extends ScheduleOptions {
 export class Batches {
   readonly #arbitrary: fc.Arbitrary<Schedule>
   readonly #seeds: RandomStream
-  readonly #options: DrawOptions
+  readonly #rollouts: Rollouts | undefined
   #next = 0
 
-  constructor(options: DrawOptions, seed: number) {
-    const { platform } = options
-    this.#options = options
+  constructor({ platform, world, ...options }: DrawOptions, seed: number) {
+    this.#rollouts = world && new Rollouts({ ...options, world })
     this.#arbitrary = scheduleArbitrary({
       ...options,
       turns: platform === undefined || platform.lockDaemon.keepsTurns === true,
@@ -41,27 +43,23 @@ export class Batches {
 
   /** @param index from 0 */
   at(index: number): readonly Schedule[] {
-    const plain = this.#plainIn(index)
-    return fc
-      .sample(this.#arbitrary, { seed: this.#seedOf(index), numRuns: BATCH })
-      .map((schedule, place) => plain.get(place) ?? schedule)
+    const sample = fc.sample(this.#arbitrary, { seed: this.#seedOf(index), numRuns: BATCH })
+    return sample.map((schedule, place) => this.#orRollout(schedule, index, place))
   }
 
   /** The same schedules, each drawn when it is asked for: many hunts end with one of their first. */
   *oneByOne(index: number): Generator<Schedule, void, void> {
     const seed = this.#seedOf(index)
-    const plain = this.#plainIn(index)
     for (let place = 0; place < BATCH; place++) {
-      const rollout = plain.get(place)
-      yield* rollout ? [rollout] : fc.sample(this.#arbitrary, { seed, path: `${place}`, numRuns: 1 })
+      const sample = fc.sample(this.#arbitrary, { seed, path: `${place}`, numRuns: 1 })
+      yield* sample.map((schedule) => this.#orRollout(schedule, index, place))
     }
   }
 
-  /** By their places, which are every second one: a short hunt on a cluster with many windows is to try faults too. */
-  #plainIn(index: number): ReadonlyMap<number, Schedule> {
-    const { world } = this.#options
-    const rollouts = world && index === 0 ? plainRollouts({ ...this.#options, world }) : []
-    return new Map(rollouts.map((rollout, nth) => [2 * nth, rollout]))
+  /** Plain ones take every second place at first: a short hunt on a cluster with many windows is to try faults too. */
+  #orRollout(schedule: Schedule, index: number, place: number): Schedule {
+    if (index === 0 && place % 2 === 0) return this.#rollouts?.plain[place / 2] ?? schedule
+    return (place % OUTAGE_ONE_IN === OUTAGE_ONE_IN - 1 && this.#rollouts?.withOutage(schedule.seed)) || schedule
   }
 
   #seedOf(index: number): number {

@@ -12,7 +12,11 @@ const INSTANCES = 2
  * Steps that bring a file for a unit of these names bring this one; the others are started at the beginning. Undefined: no
  * machine runs units.
  */
-export function withUnits(schedule: Schedule, files: readonly DrawnUnit[]): Schedule | undefined {
+export function withUnits(
+  schedule: Schedule,
+  files: readonly DrawnUnit[],
+  instances = INSTANCES,
+): Schedule | undefined {
   const [machine] = firstFleetOf(schedule.topology)
   if (machine === undefined) return undefined
   const byName = new Map(files.map(({ name, text }) => [name, text]))
@@ -34,7 +38,7 @@ export function withUnits(schedule: Schedule, files: readonly DrawnUnit[]): Sche
     const theirs = files.flatMap(({ name }) =>
       file.text.includes(name.replace('@.', '@%i.')) ? instancesAmong(name) : [],
     )
-    if (theirs.length === 0) return instancesOf([file], INSTANCES)
+    if (theirs.length === 0) return instancesOf([file], instances)
     const names = new Set(
       theirs.map((name) => file.name.replace('@', () => name.slice(name.indexOf('@'), name.lastIndexOf('.')))),
     )
@@ -55,12 +59,20 @@ export function unitsOf({ steps }: Schedule): readonly DrawnUnit[] {
   return [...texts].map(([name, file]) => ({ name, text: file }))
 }
 
-/** The same, with those of them that its steps do not start, or do not expect to run. Empty lists are left out. */
+/** In place of a template the instances that steps name, if any: it is usual to submit the one, and start the others without a file. */
+function withInstances(files: readonly DrawnUnit[], { steps }: Schedule): readonly DrawnUnit[] {
+  const brought = new Set(files.map(({ name }) => name))
+  const named = new Set(steps.flatMap((step) => ('unit' in step && !brought.has(step.unit) ? step.unit : [])))
+  const instances = Map.groupBy(named, templateOf)
+  return files.flatMap((file) => instances.get(file.name)?.map((name) => ({ name, text: file.text })) ?? file)
+}
+
+/** The units that it brings, with those of them that its steps do not start, or do not expect to run. Empty lists are left out. */
 export function unitsBrought(schedule: Schedule): {
   readonly unitFiles?: readonly DrawnUnit[]
   readonly needNotRun?: readonly string[]
 } {
-  const unitFiles = unitsOf(schedule)
+  const unitFiles = withInstances(unitsOf(schedule), schedule)
   const mustRun = new Set(schedule.steps.flatMap((step) => (step.do === 'start-unit' ? [step.unit] : [])))
   for (const name of schedule.expect?.notRunning ?? []) mustRun.delete(name)
   const needNotRun = unitFiles.map(({ name }) => name).filter((name) => !mustRun.has(name))

@@ -89,7 +89,7 @@ export async function huntCommand(options: HuntCommandOptions, command?: Command
     throw new UsageError(`--units: no machine would run them, ${own ? WITH_FLEET : 'since --fleet is never'}`)
   }
   refuseShard(options)
-  const caveats = await toldCaveats(own, named)
+  const caveats = await toldCaveats(own, named, without)
   const around = options.around && (await readAround(options.around, options.platform))
   const given = around?.schedules.length ?? 0
   if ((options.runs ?? MOST_RUNS) < given) {

@@ -15,12 +15,15 @@ import { beyondARun, neverOpen, type OwnCluster, remarksOn } from '../topologies
 export async function toldCaveats(
   own: OwnCluster | undefined,
   named: readonly DrawnUnit[] | undefined,
+  without: readonly string[] = [],
 ): Promise<readonly string[]> {
   // what fleet passes over in those of --units was said when they were read
   const ofCluster = own ? remarksOn(named ? { ...own, unitFiles: [] } : own) : []
   const remarks = [...ofCluster, ...misspeltApps(own?.apps, named ?? [])]
   for (const remark of remarks) notice('mind', remark)
   const untried = [...(own ? [...neverOpen(own), ...beyondARun(own)] : []), ...(await idleAmong(own, named))]
+  if ((named ?? own?.unitFiles) && without.includes('start-unit'))
+    untried.push('your units, which nothing starts without start-unit')
   for (const why of untried) notice('untried', why)
   return [...remarks, ...untried.map((why) => `not tried: ${why}`)]
 }
