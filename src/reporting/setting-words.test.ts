@@ -48,3 +48,8 @@ test('of many files the rest is counted', () => {
 test.each(formats.filter(({ id }) => id !== 'json'))('the report as $id has them', ({ render }) => {
   expect(render(violatedSample(), { colour: false })).toContain('member of etcd; strategy')
 })
+
+test('a password on the line after its flag is left out too', () => {
+  const file = '[Service]\nExecStart=/bin/app --password \\\n\thidden\n'
+  expect(settingWords(resultWith([], file))).toEqual(['u0.service (step 1): ExecStart=/bin/app --password …'])
+})

@@ -74,19 +74,24 @@ const UNSAID: ReadonlySet<string> = new Set(['Description', 'Documentation', 'En
 /** Commands are last, since they are long and the line may be cut. */
 function optionsIn(file: string): string {
   try {
-    const options = parseTypedUnitFile(file).filter(({ name }) => !UNSAID.has(name))
+    const options = parseTypedUnitFile(file)
+      .filter(({ name }) => !UNSAID.has(name))
+      .map(onOneLine)
     const { commands = [], others = [] } = Object.groupBy(options, ({ name }) =>
       name.startsWith('Exec') ? 'commands' : 'others',
     )
-    const said = [...others, ...commands.map(withoutValues)].map(
-      ({ name, value }) => `${name}=${value.replaceAll(/\s*\\\n\s*/g, ' ')}`,
-    )
+    const said = [...others, ...commands.map(withoutValues)].map(({ name, value }) => `${name}=${value}`)
     return said.join('; ') || 'nothing that bears on a run'
   } catch (error) {
     if (error instanceof UnitFileInvalid) return 'cannot be read'
     throw error
   }
 }
+
+const onOneLine = (option: UnitOption): UnitOption => ({
+  ...option,
+  value: option.value.replaceAll(/\s*\\\n\s*/g, ' '),
+})
 
 /** After a `=`, after a flag that is called like a secret, and the user of a URL. */
 const VALUES =
