@@ -56,10 +56,11 @@ export function quietMoments(
   const state = new FleetState(view.topology, registry)
   const off = new Set<MachineId>(view.topology.machines.flatMap(({ id, spare }) => (spare === true ? [id] : [])))
   const moments: QuietMoment[] = []
-  let [since, isSeen] = [0, false]
+  let isSeen = false
   let last: Event | undefined
   for (const event of view.events) {
     if (event.kind === 'phase' && event.phase === 'settle') break
+    const since = last?.at ?? 0
     if (!isSeen && hadItsTime(since, event.at) && !state.hasJobUnderWay) {
       isSeen = true
       registry.at = since
@@ -72,7 +73,7 @@ export function quietMoments(
     }
     if (event.kind === 'machine.on') off.delete(event.machine)
     registry.at = event.at
-    if (state.see(event)) [last, since, isSeen] = [event, event.at, false]
+    if (state.see(event)) [last, isSeen] = [event, false]
   }
   return moments
 }
