@@ -5,13 +5,14 @@ import { remarksOn } from './topologies.ts'
 
 const APART = 'Conflicts=web@*.service'
 
-/** Of a cluster whose groups run units, with so many instances of a template. */
-function remarks(groups: Record<string, object>, instances: number, xFleet = APART): readonly string[] {
+/** Of a cluster whose groups run units, with so many instances of a template, or the template alone. */
+function remarks(groups: Record<string, object>, instances: number | 'template', xFleet = APART): readonly string[] {
   const withUnits = Object.entries(groups).map(([name, group]) => [name, { machines: 1, units: {}, ...group }])
   const file = { seatrial: 'cluster', version: 1, boot: '2m', groups: { etcd: 3, ...Object.fromEntries(withUnits) } }
   const { topology, tuning, steps } = parseSchedule(JSON.stringify(file))
   const text = `[Service]\nExecStart=/usr/bin/web\n[X-Fleet]\n${xFleet}\n`
-  const unitFiles = Array.from({ length: instances }, (_, index) => ({ name: `web@${index + 1}.service`, text }))
+  const names = instances === 'template' ? [''] : Array.from({ length: instances }, (_, index) => index + 1)
+  const unitFiles = names.map((name) => ({ name: `web@${name}.service`, text }))
   return remarksOn({ topology, tuning, limits: limitsIn(steps), unitFiles })
 }
 
@@ -68,4 +69,12 @@ test('one release does not take down groups of which one comes after the other, 
 
 test('where no units are known, it goes by the machines', () => {
   expect(remarks({ a: FOUR, b: FOUR }, 0)).toEqual([expect.stringContaining('all machines that run units at once')])
+})
+
+test('of a template without instances, it goes by the machines that may run one', () => {
+  const groups = (a: object) => ({ a: { machines: 2, units: { is: 'a' }, ...a }, b: { machines: 3 } })
+  expect(remarks(groups({}), 'template', 'MachineMetadata=is=a')).toEqual([])
+  expect(remarks(groups({ max: 2 }), 'template', 'MachineMetadata=is=a')).toContainEqual(
+    expect.stringMatching(/all machines that may run web@.service at once.*max is 2 in a/),
+  )
 })

@@ -3,6 +3,7 @@
 
 import type { DrawnUnit } from '../actions/units-arbitrary.ts'
 import { readUnit } from '../fleet/read-unit.ts'
+import type { Unit } from '../fleet/unit.ts'
 import { nameInfo } from '../fleet/unit-file/names.ts'
 import { UnitFileInvalid } from '../fleet/unit-file/parse.ts'
 import { hasItsMetadata, isItsMachine } from '../invariants/rules/units.ts'
@@ -57,27 +58,46 @@ export function downAtOnce(cluster: Cluster, units: readonly DrawnUnit[]): reado
 
 const isFree = (spec: MachineSpec): boolean => strategyOf(spec) === 'reboot'
 
-/** The instances of each template, and the copies of each global unit. */
+/** The instances of each template, and the copies of each global unit. Of a template alone, the machines that may run it. */
 function replicatedAmong(units: readonly DrawnUnit[], machines: Machines): readonly Replicated[] {
-  const read = units.flatMap(({ name, text }) => {
-    try {
-      const { requirements } = readUnit(name, text)
-      const places = machines.filter(
-        ({ id, fleet }) =>
-          isItsMachine(requirements, fleet?.id ?? id) &&
-          hasItsMetadata(requirements, new Map(Object.entries(fleet?.metadata ?? {}))),
-      )
-      if (requirements.global) return places.map((spec) => ({ of: name, places: [spec] }))
-      const info = nameInfo(name)
-      return info?.kind === 'instance' && places.length > 0 ? [{ of: info.template, places }] : []
-    } catch (error) {
-      if (error instanceof UnitFileInvalid) return [] // its step fails, and says why
-      throw error
-    }
+  const placed = units.flatMap((unit) => placedOn(machines, unit) ?? [])
+  const copies = placed.flatMap(({ name, requirements, places }) => {
+    if (requirements.global) return places.map((spec) => ({ of: name, places: [spec] }))
+    const info = nameInfo(name)
+    return info?.kind === 'instance' && places.length > 0 ? [{ of: info.template, places }] : []
   })
-  return [...Map.groupBy(read, ({ of }) => of)]
-    .filter(([, its]) => its.length > 1)
-    .map(([of, its]) => ({ all: `all ${its.length} instances of ${of}`, places: its.map(({ places }) => places) }))
+  const counted = Map.groupBy(copies, ({ of }) => of)
+  // a sidekick is wherever its unit is
+  const alone = placed.filter(
+    ({ name, requirements }) =>
+      nameInfo(name)?.kind === 'template' && !counted.has(name) && requirements.peers.length === 0,
+  )
+  return [
+    ...[...counted].map(([of, its]) => ({
+      all: `all ${its.length} instances of ${of}`,
+      places: its.map(({ places }) => places),
+    })),
+    ...alone.map(({ name, places }) => ({
+      all: `all machines that may run ${name}`,
+      places: places.map((spec) => [spec]),
+    })),
+  ].filter(({ places }) => places.length > 1)
+}
+
+/** With those of the machines on which it may run. Undefined: its file cannot be read, which its step will say. */
+function placedOn(machines: Machines, { name, text }: DrawnUnit): (Unit & { readonly places: Machines }) | undefined {
+  try {
+    const unit = readUnit(name, text)
+    const places = machines.filter(
+      ({ id, fleet }) =>
+        isItsMachine(unit.requirements, fleet?.id ?? id) &&
+        hasItsMetadata(unit.requirements, new Map(Object.entries(fleet?.metadata ?? {}))),
+    )
+    return { ...unit, places }
+  } catch (error) {
+    if (error instanceof UnitFileInvalid) return undefined
+    throw error
+  }
 }
 
 const WEEK_MS = 7 * 24 * 3_600_000
