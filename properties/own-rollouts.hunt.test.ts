@@ -115,3 +115,10 @@ test('a rollout has the units that the file starts, also from a template, and be
   ])
   expect(Object.values(rollout!.steps.at(-1)!.when)[0]).toBeLessThan(120_000)
 })
+
+test('a unit that need not run is not loaded where that step is left out', () => {
+  const files = ['web', 'db'].map((name) => ({ name: `${name}.service`, text: WEB }))
+  const own = clusterOf({ etcd: 3, app: APP }, { units: ownUnits(files, ['db.service']), without: ['load-unit'] })
+  const [rollout] = plainRollouts(own)
+  expect(rollout!.steps.filter((step) => 'unit' in step)).toMatchObject([{ do: 'start-unit', unit: 'web.service' }])
+})

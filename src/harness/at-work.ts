@@ -34,7 +34,7 @@ export const bare = (setting: Setting, { limits }: ScheduleOptions): Opening => 
 export function atWork(setting: Setting, options: AtWorkOptions): Opening | undefined {
   const { world, units, without = [] } = options
   if (units?.own === undefined || without.includes('start-unit')) return undefined
-  const schedule = withOwnUnits(bare(setting, options).schedule, units.own)
+  const schedule = withOwnUnits(bare(setting, options).schedule, units.own, !without.includes('load-unit'))
   if (schedule === undefined) return undefined
   const { events } = runTrialNow(world, schedule, reference).recording
   const stormAt = events.find((event) => event.kind === 'phase' && event.phase === 'storm')?.at ?? 0
@@ -47,8 +47,12 @@ export function atWork(setting: Setting, options: AtWorkOptions): Opening | unde
 }
 
 /** A template without instances gets one for each machine. What need not run is only loaded, for systemd to start where another needs it. */
-function withOwnUnits(schedule: Schedule, { files, needNotRun }: NonNullable<Units['own']>): Schedule | undefined {
-  const used = files.filter(({ name }) => templateOf(name) !== name || !needNotRun.includes(name))
+function withOwnUnits(
+  schedule: Schedule,
+  { files, needNotRun }: NonNullable<Units['own']>,
+  mayLoad: boolean,
+): Schedule | undefined {
+  const used = files.filter(({ name }) => !needNotRun.includes(name) || (mayLoad && templateOf(name) !== name))
   const steps = withUnits(schedule, used, firstFleetOf(schedule.topology).length)?.steps.map((step): Step =>
     step.do === 'start-unit' && needNotRun.includes(step.unit) ? { ...step, do: 'load-unit' } : step,
   )
