@@ -25,3 +25,14 @@ test('the picture and the table of promises lead with the one that was found', (
   expect(layoutDiagram(foundBy('sought')).violation?.label).toMatch(/^sought /)
   expect(/>(by-the-way|sought) · /.exec(htmlFormat.render(foundBy('sought'), { colour: false }))?.[1]).toBe('sought')
 })
+
+test.each([
+  [2, ['cause', 'etcd-quorum']],
+  [3, ['etcd-quorum', 'cause']],
+])('a run on %i members is told in the order %j', (members, ids) => {
+  const { judgement, schedule } = sample
+  const both = ['etcd-quorum', 'cause'].flatMap((id) => broken.map((each) => ({ ...each, id })))
+  const topology = { machines: schedule.topology.machines.slice(0, members) }
+  const run = { ...sample, schedule: { ...schedule, topology }, judgement: { ...judgement, invariants: both } }
+  expect(violations(run).map(({ id }) => id)).toEqual(ids)
+})

@@ -1,6 +1,8 @@
 // The events that a judgement points at, with why.
 
 import type { Event } from '../history/event.ts'
+import type { InvariantVerdict } from '../invariants/verdict.ts'
+import { membersOf } from '../machine/topology.ts'
 import type { RunResult } from './result.ts'
 
 /** One thing that went wrong: a broken promise, or an assumption that did not hold. */
@@ -23,10 +25,14 @@ export interface ReportedViolation {
 
 /**
  * The promises in the order in which they are told. Of a find the one that it was made small for is first: on the few machines that
- * are left others may break by the way.
+ * are left others may break by the way. One or two members lose their quorum in any reboot, so that explains nothing, and is last.
  */
-export const foundFirst = ({ judgement, origin }: RunResult): RunResult['judgement']['invariants'] =>
-  judgement.invariants.toSorted((a, b) => Number(b.id === origin?.invariant) - Number(a.id === origin?.invariant))
+export function foundFirst({ judgement, origin, schedule }: RunResult): readonly InvariantVerdict[] {
+  const isFragile = membersOf(schedule.topology).length < 3
+  const rank = ({ id, verdict }: InvariantVerdict): number =>
+    id === origin?.invariant ? -1 : Number(isFragile && id === 'etcd-quorum' && verdict.kind === 'violated')
+  return judgement.invariants.toSorted((one, other) => rank(one) - rank(other))
+}
 
 /** The broken promise by which a run is told. */
 export function foremost(result: RunResult): Pick<ReportedViolation, 'id' | 'says'> | undefined {
