@@ -48,29 +48,53 @@ const spansOf = ({ life, answers, there }: Presence): readonly AvailableSpan[] =
   answers ? there : there.flatMap((copy) => life.silences.without(copy))
 
 function timesOf(instances: readonly Presence[], end: number): Pick<Service, 'wanted' | 'most' | 'wasAway' | 'since'> {
-  let [wanted, missing, before] = [0, 0, 0]
-  let [mostWanted, most, fewest, all, whole] = [0, 0, Infinity, 0, 0]
-  let [wasAway, wentDown, waitedMs, upAt] = [false, false, 0, 0]
-  for (const [at, change] of changesOf(instances, end)) {
-    if (at > before && wanted > 0) {
-      const there = wanted - missing
-      mostWanted = Math.max(mostWanted, wanted)
-      most = Math.max(most, there)
-      wasAway ||= there === 0 && most > 0
-      wentDown ||= whole === 0 && missing > 0 && there < most
-      if (missing > 0 && whole === 0) [waitedMs, upAt] = [waitedMs + at - before, at]
-      else {
-        all += at - before
-        if (missing === 0) whole += at - before
-        fewest = Math.min(fewest, there)
-      }
-    }
-    wanted += change.wanted
-    missing += change.missing
-    before = at
+  const stretches = stretchesOf(instances, end)
+  const since = sinceAllWereThere(stretches)
+  return {
+    wanted: stretches.reduce((most, { wanted }) => Math.max(most, wanted), 0),
+    most: stretches.at(-1)?.most ?? 0,
+    wasAway: stretches.some(({ there, most }) => there === 0 && most > 0),
+    ...(since && { since }),
   }
-  const since = { share: whole / all, fewest, ...((wentDown || waitedMs > all) && { late: upAt }) }
-  return { wanted: mostWanted, most, wasAway, ...(whole > 0 && { since }) }
+}
+
+function sinceAllWereThere(stretches: readonly Stretch[]): Service['since'] {
+  const first = stretches.findIndex(isWhole)
+  if (first === -1) return undefined
+  const [before, since] = [stretches.slice(0, first), stretches.slice(first)]
+  const isLate = before.some(({ there, most }) => there < most) || lengthOf(before) > lengthOf(since)
+  return {
+    share: lengthOf(since.filter(isWhole)) / lengthOf(since),
+    fewest: since.reduce((fewest, { there }) => Math.min(fewest, there), Infinity),
+    ...(isLate && { late: before.at(-1)?.to ?? 0 }),
+  }
+}
+
+/** A time in which some instances were to run, and none came or went. */
+interface Stretch {
+  readonly from: number
+  readonly to: number
+  readonly wanted: number
+  readonly there: number
+  /** The most that were there at once until its end. */
+  readonly most: number
+}
+
+const isWhole = ({ wanted, there }: Stretch): boolean => there === wanted
+
+const lengthOf = (stretches: readonly Stretch[]): number => stretches.reduce((sum, { from, to }) => sum + to - from, 0)
+
+function stretchesOf(instances: readonly Presence[], end: number): readonly Stretch[] {
+  const stretches: Stretch[] = []
+  let [from, wanted, there] = [0, 0, 0]
+  for (const [to, change] of changesOf(instances, end)) {
+    const most = Math.max(there, stretches.at(-1)?.most ?? 0)
+    if (to > from && wanted > 0) stretches.push({ from, to, wanted, there, most })
+    wanted += change.wanted
+    there += change.wanted - change.missing
+    from = to
+  }
+  return stretches
 }
 
 interface Change {
