@@ -7,7 +7,7 @@ import { shortened } from './printable.ts'
 import type { RunResult } from './result.ts'
 import { heldIn } from './judged.ts'
 import { leftOut } from './left-out.ts'
-import { capital, count, spell, thousands } from './time-words.ts'
+import { capital, count, spell, thousands, unstopped } from './time-words.ts'
 import { tried } from './tried.ts'
 import { foremost } from './violations.ts'
 
@@ -99,5 +99,3 @@ function hunted(result: RunResult, hunt: NonNullable<RunResult['hunt']>): string
   const missed = untried.length === 0 ? '' : `; nothing put ${count(untried.length, 'promise')} to the test`
   return `Held in ${count(hunt.runs, 'schedule')}${undecided}: ${spell(hunt.virtualMs)} of cluster time in ${spell(hunt.ms)}${reached}${missed}.${others}`
 }
-
-const unstopped = (sentence: string): string => sentence.replace(/[.\s]+$/, '')

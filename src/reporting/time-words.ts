@@ -33,3 +33,6 @@ export const lasting = (from: number, to: number): string => `${clock(from)} to 
 
 /** With a capital, as a sentence begins. */
 export const capital = (words: string): string => words.charAt(0).toUpperCase() + words.slice(1)
+
+/** To stand within another sentence. */
+export const unstopped = (sentence: string): string => sentence.replace(/[.\s]+$/, '')

@@ -235,3 +235,8 @@ function suiteOf(result: RunResult): Readonly<Record<string, unknown>> {
   }
   return parsed.testsuites.testsuite
 }
+
+test.each(formats)('$id says what a hunt warned of', ({ render }) => {
+  const tally = { seed: 1, runs: 1, ms: 1, virtualMs: 1, goals: {}, steps: {}, violated: [], undecided: 0 }
+  expect(render({ ...passing, hunt: { ...tally, caveats: ['all may be down'] } }, plain)).toContain('all may be down')
+})

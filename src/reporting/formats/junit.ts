@@ -99,7 +99,7 @@ function renderJunit(result: RunResult): string {
       })),
     },
     testcase: all,
-    'system-out': printable(steps(result)),
+    'system-out': printable([...caveats(result), steps(result)].join('\n')),
   }
   const builder = new XMLBuilder({
     ignoreAttributes: false,
@@ -155,6 +155,9 @@ function trouble(result: RunResult, type: string, says: string, violation: Repor
     '#text': text.map((line) => shortened(printable(line), LONGEST_LINE)).join('\n'),
   }
 }
+
+const caveats = ({ hunt }: RunResult): readonly string[] =>
+  (hunt?.caveats ?? []).map((caveat) => `Mind: ${printableLine(caveat)}`)
 
 const steps = (result: RunResult): string =>
   [

@@ -11,7 +11,7 @@ import { shortened } from '../printable.ts'
 import type { RunResult } from '../result.ts'
 import { settingWords } from '../setting-words.ts'
 import { outcomeWords } from '../steps.ts'
-import { clock, count } from '../time-words.ts'
+import { clock, count, unstopped } from '../time-words.ts'
 import { unitNotes } from '../unit-notes.ts'
 import { unitPlaces, unitsSummary } from '../units-summary.ts'
 import { rolloutEnds, versionsAtEnd } from '../versions.ts'
@@ -149,7 +149,7 @@ function schedule(result: RunResult, colours: Colours): readonly Shown[] {
 function versions(result: RunResult, colours: Colours): readonly Shown[] {
   const atEnd = versionsAtEnd(result)
   if (atEnd === undefined) return []
-  const ends = rolloutEnds(result).join('; ')
+  const ends = rolloutEnds(result).map(unstopped).join('; ')
   return [
     line`${colours.dim('at the end:')} ${atEnd}`,
     ...(ends === '' ? [] : [line`${colours.dim('rollouts:')} ${shortened(ends, LONGEST_WORDS)}`]),
