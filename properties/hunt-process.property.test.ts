@@ -108,6 +108,11 @@ describe('a long hunt that has found something', () => {
     const { out, find } = await stoppedBy('SIGKILL')
     expect(violatedBy(resultIn(find).judgement)).toContain('semaphore-consistent')
     expect(seatrial('report', out).stderr).toContain(`npx seatrial hunt --around ${out}`)
+    expect(seatrial('merge', out, '--out', `${out}-merged`).status).toBe(1)
+    expect(resultIn(`${out}-merged`)).toMatchObject({
+      schedule: resultIn(find).schedule,
+      hunt: { missing: [expect.stringContaining('was killed')] },
+    })
     expect(seatrial('hunt', '--around', out, '--first', '--workers', '1', '--out', `${out}-small`).status).toBe(1)
     expect(resultIn(`${out}-small`).schedule.steps.length).toBeLessThan(resultIn(find).schedule.steps.length)
   })

@@ -24,14 +24,21 @@ const WHOLE = 'hunt-whole'
  * Joins hunts: tallies are summed, finds of the same bug become one, and what was looked at twice counts once. The order in
  * which they are given does not matter.
  * @param lost hunts of which nothing can be read, a few words each
+ * @param salvaged what those had found before they were lost
  * @throws HuntsOverlap
  */
-export function joinHunts(hunts: readonly Hunted[], lost: readonly string[] = []): Hunted {
+export function joinHunts(
+  hunts: readonly Hunted[],
+  lost: readonly string[] = [],
+  salvaged: readonly RunResult[] = [],
+): Hunted {
   const { counted, shares } = joinShares(hunts)
   const all = counted.flatMap(({ runs: each }) => each)
   // a hunt that does not count may have gone further than the one that stands for it
   const known = new Set(all.map(({ origin }) => origin?.fingerprint))
-  const others = hunts.flatMap(({ runs: each }) => each).filter(({ origin }) => !known.has(origin?.fingerprint))
+  const others = [...hunts.flatMap(({ runs: each }) => each), ...salvaged].filter(
+    ({ origin }) => !known.has(origin?.fingerprint),
+  )
   const bugs = eachBug([...all, ...others])
   const runs = bugs.length > 0 ? bugs : standingFor(counted, shares)
   const sum = (of: (hunt: HuntSummary) => number): number => counted.reduce((total, { hunt }) => total + of(hunt), 0)

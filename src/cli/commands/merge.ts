@@ -10,7 +10,7 @@ import type { HuntShare, RunResult } from '../../reporting/result.ts'
 import { endsIn, HuntsOverlap, joinShares, mismatchesIn, overlapsIn, unequalRunsIn } from '../../reporting/shares.ts'
 import { EXIT, exitOf, type ExitCode, UsageError } from '../exit.ts'
 import { notice } from '../notice.ts'
-import { FINDS, OF_A_RUN } from '../run-files.ts'
+import { earlyFindsIn, FINDS, OF_A_RUN } from '../run-files.ts'
 import { writeHunt } from '../hunt-directory.ts'
 import { huntsIn } from '../hunting/hunts-in.ts'
 import { printCutShort, printJoined } from '../hunting/print.ts'
@@ -43,14 +43,16 @@ export async function mergeCommand(given: readonly string[], { out, json = false
   using merged = openDirectory(out, about)
   const hunts: Read[] = []
   const lost: string[] = []
+  const salvaged: RunResult[] = []
   for (const directory of directories) {
     try {
       hunts.push({ ...(await readHunt(directory, lost)), directory })
     } catch (error) {
       lost.push(reasonIn(error))
+      salvaged.push(...(await readFinds(earlyFindsIn(directory), []))) // it is missing as a whole already
     }
   }
-  const joined = joinedFrom(hunts, lost)
+  const joined = joinedFrom(hunts, lost, salvaged.map(known))
   const { counted } = joinShares(hunts)
   const unequal = unequalRunsIn(counted.flatMap(({ hunt }) => hunt.shares ?? []))
   const { shares = [] } = joined.hunt
@@ -92,9 +94,9 @@ const stillUnread = ({ hunt, directory }: Read): readonly string[] =>
     ? []
     : [`${directory}: what could not be read for it may be any hunt, and stays missing; join the hunts themselves`]
 
-function joinedFrom(hunts: readonly Hunted[], lost: readonly string[]): Hunted {
+function joinedFrom(hunts: readonly Hunted[], lost: readonly string[], salvaged: readonly RunResult[]): Hunted {
   try {
-    return joinHunts(hunts, lost)
+    return joinHunts(hunts, lost, salvaged)
   } catch (error) {
     throw error instanceof HuntsOverlap ? new UsageError(error.message, { cause: error }) : error
   }
@@ -105,15 +107,20 @@ async function readHunt(path: string, lost: string[]): Promise<Hunted> {
   const shown = await readWholeResult(path)
   const { hunt } = shown
   if (!hunt) throw new UsageError(`${path}: is no result of a hunt`)
-  const folders = (hunt.finds ?? []).flatMap(({ folder }) => folder ?? [])
-  const runs = [runOf(shown)]
+  const folders = (hunt.finds ?? []).flatMap(({ folder }) => (folder === undefined ? [] : join(path, folder)))
+  return { hunt, runs: [runOf(shown), ...(await readFinds(folders, lost))].map(known) }
+}
+
+/** @param lost gets those that cannot be read */
+async function readFinds(folders: readonly string[], lost: string[]): Promise<readonly RunResult[]> {
+  const runs: RunResult[] = []
   for (const folder of folders) {
-    await readWholeResult(join(path, folder)).then(
+    await readWholeResult(folder).then(
       (run) => runs.push(run),
       (error: unknown) => lost.push(reasonIn(error)),
     )
   }
-  return { hunt, runs: runs.map(known) }
+  return runs
 }
 
 function reasonIn(error: unknown): string {
@@ -121,11 +128,11 @@ function reasonIn(error: unknown): string {
   throw error
 }
 
-/** What older versions found has no fingerprint yet. */
+/** What was kept before its hunt ended, and what older versions found, has no fingerprint yet. */
 function known(run: RunResult): RunResult {
   const { origin, judgement, events } = run
   if (!origin || origin.fingerprint !== undefined) return run
-  const cause = causeOf(judgement, events)
+  const cause = causeOf(judgement, events, origin.invariant)
   return cause ? { ...run, origin: { ...origin, ...cause } } : run
 }
 
