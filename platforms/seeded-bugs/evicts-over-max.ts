@@ -1,36 +1,14 @@
 // Wrong on purpose: a machine that finds more holders than `max`, which an operator has lowered, puts that right by dropping
 // some of them, and takes a slot.
 
-import { bootGood, rebootWanted, releaseUntilSure } from '../../src/locksmith/daemon.ts'
-import { attempt } from '../../src/locksmith/lock.ts'
-import { acquired, type Semaphore } from '../../src/locksmith/semaphore.ts'
-import type { MachineContext, Platform } from '../../src/machine/platform.ts'
-import { reboot } from '../../src/machine/reboot.ts'
-import { locksmithConfig, reference } from '../../src/machine/reference.ts'
-import { type Program, sleep } from '../../src/runtime/operation.ts'
+import { attempt, reacquired } from '../../src/locksmith/lock.ts'
+import type { Semaphore } from '../../src/locksmith/semaphore.ts'
+import { asking } from './own-asking.ts'
 
-const platform: Platform = {
-  ...reference,
-  name: 'evicts-over-max',
-  *lockDaemon(context, notices) {
-    const wanted = yield* bootGood(notices)
-    yield* releaseUntilSure(locksmithConfig(context))
-    if (!wanted) yield* rebootWanted(notices)
-    yield* reboot(context, yield* acquireEvicting(context))
-  },
-}
-
-export default platform
-
-function* acquireEvicting({ spec: { id: holder, group }, tuning }: MachineContext): Program<number> {
-  for (;;) {
-    const taken = yield* attempt(group, holder, { operation: 'acquire', holder }, (semaphore) =>
-      acquired(fitted(semaphore), holder),
-    )
-    if (taken.kind === 'done') return taken.revision
-    yield* sleep(tuning.lockBackoffMs)
-  }
-}
+export default asking('evicts-over-max', {
+  ask: (group, holder) =>
+    attempt(group, holder, { operation: 'acquire', holder }, (semaphore) => reacquired(fitted(semaphore), holder)),
+})
 
 function fitted(semaphore: Semaphore): Semaphore {
   const { free, max, holders } = semaphore

@@ -1,19 +1,15 @@
 // Wrong on purpose: a machine that has booted well goes on with other things first, and gives its slot back only then.
 
-import { lockDaemon } from '../../src/locksmith/daemon.ts'
-import type { Platform } from '../../src/machine/platform.ts'
-import { reboot } from '../../src/machine/reboot.ts'
-import { locksmithConfig, reference } from '../../src/machine/reference.ts'
+import { beforeRelease } from '../../src/locksmith/daemon.ts'
+import { status } from '../../src/locksmith/lock.ts'
+import { isHolder } from '../../src/locksmith/semaphore.ts'
 import { sleep } from '../../src/runtime/operation.ts'
+import { daemonWith } from './own-daemon.ts'
 
-const platform: Platform = {
-  ...reference,
-  name: 'freed-late',
-  *lockDaemon(context, notices) {
-    const { bootMs, goodAfterMs, callTimeoutMs } = context.tuning
-    yield* sleep(bootMs + goodAfterMs + 6 * callTimeoutMs)
-    yield* lockDaemon(locksmithConfig(context), notices, (revision) => reboot(context, revision))
+export default daemonWith('freed-late', {
+  *afterBoot(config, { tuning }) {
+    yield* beforeRelease(config)
+    const found = yield* status(config.group)
+    if (found.kind === 'done' && isHolder(found.semaphore, config.machine)) yield* sleep(6 * tuning.callTimeoutMs)
   },
-}
-
-export default platform
+})

@@ -16,14 +16,17 @@ const platform: Platform = {
 
 export default platform
 
+/** The registry's revision, by what outlives a daemon: one that is started again has not joined anew. */
+const joinedAt = new WeakMap<FleetParts['manager'], number>()
+
 function newcomer(parts: FleetParts): Program<void> {
-  let joinedAt: number | undefined // the registry's revision
   return fleetAgent(parts, {
     ...AGENT_RULES,
     wanted(snapshot, machine, lease) {
       const wanted = AGENT_RULES.wanted(snapshot, machine, lease)
       if (snapshot === undefined || wanted === undefined) return wanted
-      const since = (joinedAt ??= snapshot.revision)
+      const since = joinedAt.get(parts.manager) ?? snapshot.revision
+      joinedAt.set(parts.manager, since)
       const units = [...wanted.units].filter(([, { unit, job }]) => !unit.requirements.global || job.revision > since)
       return { ...wanted, units: new Map(units) }
     },

@@ -62,8 +62,9 @@ export const seededBugs: readonly SeededBug[] = [
   }),
   ofLocks({
     platform: staleRead,
-    caughtBy: 'locks-drain',
-    seenIn: 'coreos/locksmith #64, #34',
+    caughtBy: 'refused-when-full',
+    seenIn: 'coreos/locksmith #64, #34: the lock was read without a quorum',
+    withinRuns: 20_000,
     atMostSteps: 5,
   }),
   ofLocks({

@@ -1,4 +1,4 @@
-// Wrong on purpose: what systemd has just refused the agent asks for again, dozens of times in a second.
+// Wrong on purpose: what has just failed, in systemd or in the store, the agent tries again, dozens of times in a second.
 
 import { fleetAgent } from '../../src/fleet/agent/agent.ts'
 import { FLEET } from '../../src/fleet/fleetd.ts'

@@ -1,25 +1,18 @@
 // Wrong on purpose: a machine that has booted gives back whichever slot comes first, its own or not.
 
-import { acquireUntilHeld, bootGood, rebootWanted } from '../../src/locksmith/daemon.ts'
+import { beforeRelease } from '../../src/locksmith/daemon.ts'
 import { attempt, status } from '../../src/locksmith/lock.ts'
 import { released } from '../../src/locksmith/semaphore.ts'
-import type { MachineContext, Platform } from '../../src/machine/platform.ts'
-import { reboot } from '../../src/machine/reboot.ts'
-import { locksmithConfig, reference } from '../../src/machine/reference.ts'
+import type { MachineContext } from '../../src/machine/platform.ts'
 import { type Program, sleep } from '../../src/runtime/operation.ts'
+import { daemonWith } from './own-daemon.ts'
 
-const platform: Platform = {
-  ...reference,
-  name: 'unlock-by-stranger',
-  *lockDaemon(context, notices) {
-    const wanted = yield* bootGood(notices)
+export default daemonWith('unlock-by-stranger', {
+  *afterBoot(config, context) {
+    yield* beforeRelease(config)
     yield* releaseFirst(context)
-    if (!wanted) yield* rebootWanted(notices)
-    yield* reboot(context, yield* acquireUntilHeld(locksmithConfig(context)))
   },
-}
-
-export default platform
+})
 
 function* releaseFirst({ spec, tuning }: MachineContext): Program<void> {
   for (;;) {

@@ -1,5 +1,5 @@
 // Wrong on purpose: whoever finds the lock held waits twice as long each time, without a limit.
 
-import { patient } from './waits-alike.ts'
+import { asking } from './own-asking.ts'
 
-export default patient('waits-ever-longer', (waitMs) => 2 * waitMs)
+export default asking('waits-ever-longer', { nextWaitMs: (waitMs) => 2 * waitMs })
