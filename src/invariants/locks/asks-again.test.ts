@@ -13,3 +13,13 @@ test.each([100, 10_000])('a machine must not sleep on when the lock is freed %i 
   expect(verdictOn(heldMs, 2_500).kind).toBe('holds')
   expect(verdictOn(heldMs, 3_000)).toMatchObject({ violation: { events: [expect.stringMatching(/^m1/), 'store/3'] } })
 })
+
+test.each([
+  [10_000, 1_900, 'holds'],
+  [10_000, 2_500, 'violated'],
+  [100, 2_500, 'holds'],
+])('one that polls has no new wait when the lock is freed: held for %i ms, free for %i, %s', (heldMs, freeMs, kind) => {
+  const story = new LockStory(2).acquire('m0')
+  for (const ms of [100, 200]) story.wait(ms).tell('m1', { kind: 'lock.busy', group: '', by: 'm1', holders: ['m0'] })
+  expect(about(story.wait(heldMs).release('m0').wait(freeMs).acquire('m1').judged(), 'asks-again').kind).toBe(kind)
+})

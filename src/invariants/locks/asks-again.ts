@@ -9,6 +9,7 @@ import { eventsAmong } from '../history/kinds.ts'
 import { lateCalls } from '../history/late-calls.ts'
 import type { Version, View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
+import { repeatedBy } from './refusals.ts'
 import { opensAt } from './windows.ts'
 
 type Busy = EventOf<'lock.busy'>
@@ -31,18 +32,22 @@ export const asksAgain: Invariant = {
     }),
 }
 
-/** The first longest wait after which the lock was free. It counts from the refusal, or from when the lock was freed later. */
-function chanceMissed(view: View, { at, group }: Busy, until: number) {
+/**
+ * The first longest wait after which the lock was free. It counts from the refusal, or from when the lock was freed later: a daemon
+ * may watch the lock, or tell of its first refusal alone. One that is seen to poll has had its wait by then.
+ */
+function chanceMissed(view: View, busy: Busy, until: number) {
+  const { at, group } = busy
   const { lockBackoffMs, lockBackoffMaxMs, callTimeoutMs } = view.tuning
   const waitMs = Math.max(lockBackoffMs, lockBackoffMaxMs) // a first wait may be set longer
-  const withinMs = waitMs + 2 * callTimeoutMs
-  let from = at
-  while (from + withinMs < until) {
-    const [free, lateAt] = [freeAt(view, group, from + waitMs), from + withinMs]
+  const polls = repeatedBy(view, busy) !== undefined
+  for (let from = at; ; from = freedAfter(view, group, from)) {
+    const dueAt = polls ? Math.max(at + waitMs, from) : from + waitMs
+    const lateAt = dueAt + 2 * callTimeoutMs
+    if (lateAt >= until) return undefined
+    const free = freeAt(view, group, dueAt)
     if (free && freeAt(view, group, lateAt)) return { free, lateAt }
-    from = freedAfter(view, group, from)
   }
-  return undefined
 }
 
 /** A client of a server waits out a request that it gave up before it says that its window has closed. */

@@ -24,4 +24,10 @@ describe('refused-when-full', () => {
     breaks(refused(ofTwo().wait(10_000)), 'refused-when-full', says)
     breaks(refused(new LockStory(3).wait(10_000)), 'refused-when-full', says)
   })
+
+  test('a lock that was full a moment ago excuses one refusal, and not the next', () => {
+    const once = () => refused(refused(new LockStory(3).acquire('m0')).setMax(2).wait(100))
+    expect(violatedBy(once().judged())).toEqual([])
+    expect(violatedBy(refused(once().wait(200)).judged())).toEqual(['refused-when-full'])
+  })
 })

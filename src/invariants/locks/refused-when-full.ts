@@ -5,6 +5,7 @@ import { stoodStill } from '../history/stood-still.ts'
 import { toldBy } from '../history/told-by.ts'
 import { each, type Invariant } from '../invariant.ts'
 import { show } from './explain.ts'
+import { repeatedBy } from './refusals.ts'
 import { semaphoresDuring } from './semaphores.ts'
 
 /**
@@ -21,7 +22,8 @@ export const refusedWhenFull: Invariant = {
     each(eventsOf(view, 'lock.busy'), (busy) => {
       const { by, group, at, id } = busy
       const from = at - 2 * view.tuning.callTimeoutMs
-      const known = semaphoresDuring(view, group, from, at + CLOCK_SLACK_MS)
+      const readFrom = Math.max(from, (repeatedBy(view, busy)?.at ?? -Infinity) - CLOCK_SLACK_MS)
+      const known = semaphoresDuring(view, group, readFrom, at + CLOCK_SLACK_MS)
       if (!known.every((semaphore) => semaphore !== undefined && semaphore.free > 0)) return undefined
       if (stoodStill(view, toldBy(busy), from, at)) return undefined
       const stood = semaphoresDuring(view, group, at, at).at(-1)
