@@ -159,3 +159,16 @@ test('a daemon that is back at once costs no unit its life, and one that is kill
   expect(sound).toEqual([])
   expect(killing).toEqual([ID])
 })
+
+test('a fence is one case, however many units it kills', () => {
+  const verdictWith = (...units: readonly string[]) => {
+    const { steps, ...setting } = cutOff(60_000, 90_000)
+    const onM1 = '[Service]\nExecStart=/usr/bin/app\n[X-Fleet]\nMachineID=m1\n'
+    const starts = units.map(
+      (name) => ({ when: { at: 0 }, do: 'start-unit', machine: 'm0', unit: name, file: onM1 }) as const,
+    )
+    const { judgement } = runTrialNow(simWorld, { ...setting, steps: [...starts, ...steps] }, reference)
+    return judgement.invariants.find(({ id }) => id === ID)?.verdict
+  }
+  expect(verdictWith('b.service', 'c.service')).toEqual(verdictWith())
+})

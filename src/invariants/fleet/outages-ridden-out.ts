@@ -1,11 +1,13 @@
 import type { EventOf } from '../../history/event.ts'
 import { isCalm, isCalmButForLeases } from '../history/calm.ts'
+import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
 import { clock } from '../history/clock.ts'
 import { eventsAmong, eventsOf } from '../history/kinds.ts'
 import { wasRevoked } from '../history/revocations.ts'
 import type { View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
 import type { Violation } from '../verdict.ts'
+import { fencedOf } from './by-subject.ts'
 import { copiesOn } from './copies.ts'
 import { type EndedSession, endedSessionsIn } from './ended-sessions.ts'
 import { goesDown } from './going-down.ts'
@@ -38,8 +40,14 @@ function* lossesIn(view: View): Generator<Loss> {
     if (joined.has(event.source) && counts(event)) yield event
     joined.add(event.source)
   }
-  for (const kill of killsIn(view)) if (counts(kill)) yield kill
+  for (const kill of killsIn(view)) if (counts(kill) && !isOfFence(view, kill)) yield kill
   yield* endedSessionsIn(view)
+}
+
+/** The machine has said that its fence kills this unit: that is the same loss. */
+function isOfFence(view: View, { machine, unit, at }: EventOf<'unit.state'>): boolean {
+  const fences = fencedOf(view, machine).between(at - (view.tuning.fleet?.fenceMs ?? 0), at + CLOCK_SLACK_MS)
+  return [...fences].some(({ units }) => units.includes(unit))
 }
 
 /**
