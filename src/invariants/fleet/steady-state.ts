@@ -2,6 +2,7 @@ import { hasFleet } from '../../machine/topology.ts'
 import { nameInfo } from '../../fleet/unit-file/names.ts'
 import type { Unit } from '../../fleet/unit.ts'
 import { activeTimesOf } from './active-times.ts'
+import { wasCutShort } from './cut-short.ts'
 import { isTriggered, ranFrom, START_MS } from './has-run.ts'
 import { held, type Invariant, undecided } from '../invariant.ts'
 import { eventsAmong, eventsOf } from '../history/kinds.ts'
@@ -136,7 +137,11 @@ function hadItsTime(view: View, name: string): boolean {
 /** To end when it is asked to, as for a reboot, is no failure. */
 const hasFailed = (view: View, name: string, from: number, until: number): boolean =>
   eventsAmong(view, 'unit.failed', 'unit.down').some(
-    (event) => event.unit === name && from <= event.at && event.at <= until && !('asked' in event && event.asked),
+    (event) =>
+      event.unit === name &&
+      from <= event.at &&
+      event.at <= until &&
+      !(event.kind === 'unit.down' ? event.asked : wasCutShort(view, event)),
   )
 
 /** A machine had been found for it by then. */
