@@ -3,7 +3,7 @@
 import type { Event } from '../../history/event.ts'
 import { type MachineSpec, membersOf } from '../../machine/topology.ts'
 import { namedBy, placeOf, renamed } from '../../schedule/kinds.ts'
-import { type Schedule, type Step, stepProblems, TRIGGER_EVENTS } from '../../schedule/schedule.ts'
+import { type Schedule, type Step, stepProblems, stepSchema, TRIGGER_EVENTS } from '../../schedule/schedule.ts'
 import { settingProblems } from '../../schedule/setting-schema.ts'
 import { delayOf, isSimpler, MOST_PLAIN_SEED, simplestFirst, textOf } from './order.ts'
 
@@ -142,7 +142,9 @@ export class Search {
 /** Whoever opens the file of a find has to be able to play it. */
 const isValid = (schedule: Schedule): boolean =>
   settingProblems(schedule).length === 0 &&
-  schedule.steps.every((step) => stepProblems(step, schedule.topology).length === 0)
+  schedule.steps.every(
+    (step) => stepSchema.safeParse(step).success && stepProblems(step, schedule.topology).length === 0,
+  )
 
 /**
  * Steps stand in the order of their instants, and machines are called m0, m1, … in the order in which the steps name them first,

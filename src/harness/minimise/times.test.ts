@@ -17,3 +17,19 @@ test.each([83_400, 120_000])('a storm of %d ms that has to be long ends at the s
 test('the storm of a cluster of one’s own stays as it is', () => {
   expect(shrunkStormMs(83_400, true)).toBe(83_400)
 })
+
+test('a time ends at the least that its kind of step takes, so that the file of the find opens', () => {
+  const steps = [{ when: { at: 0 }, do: 'set-clock', machine: 'm0', skewMs: 7_200_000, forMs: 1_000 }] as const
+  const find: Schedule = {
+    seatrial: 'schedule',
+    version: 1,
+    seed: 0,
+    topology: cluster({ both: 1 }),
+    tuning: QUICK,
+    steps,
+  }
+  const { schedule } = minimise(find, (each) => each.steps.some((step) => 'skewMs' in step && step.skewMs > 0), {
+    keepTopology: true,
+  })
+  expect(schedule.steps).toMatchObject([{ skewMs: 5_000 }])
+})
