@@ -45,20 +45,12 @@ export { both, type Counted, each, held, type Invariant, undecided, violated } f
 export type { View } from './invariants/history/view.ts'
 export type { Judgement, Verdict, Violation } from './invariants/verdict.ts'
 export { goals, type Goal } from './invariants/goals.ts'
-export {
-  acquireInWindow,
-  acquireUntilHeld,
-  bootGood,
-  lockDaemon,
-  type LocksmithConfig,
-  type Notice,
-  releaseUntilSure,
-  untilOpen,
-} from './locksmith/daemon.ts'
+export type { LocksmithConfig, Notice } from './locksmith/daemon.ts'
 export type { FleetLockReply, FleetLockRequest } from './locksmith/fleetlock/protocol.ts'
 export { type Attempt, recorded } from './locksmith/lock.ts'
 export { acquired, decode, encode, released, resized, type Semaphore, semaphoreKey } from './locksmith/semaphore.ts'
 export type { FleetLockProgram, MachineContext, Platform, RealPrograms, RunningOs } from './machine/platform.ts'
+export { keepingTurns } from './machine/platform.ts'
 export { engineConfig, locksmithConfig, proveBoot, reference } from './machine/reference.ts'
 export type { MachineSpec, Role, Strategy, Topology, WindowSpec } from './machine/topology.ts'
 export { QUICK, QUICK_UPDATES, REALISTIC, REALISTIC_UPDATES, type Tuning, type UpdateTuning } from './machine/tuning.ts'
@@ -84,16 +76,21 @@ export { formatSchedule, ScheduleInvalid } from './schedule/codec.ts'
 export { defineAction, defineFault, type OwnAction, type OwnFault, type OwnKinds } from './schedule/own-kinds.ts'
 export type { Schedule, Step, When } from './schedule/schedule.ts'
 export {
+  cancelWatch,
   compact,
   leaseGrant,
   leaseKeepAlive,
   leaseRevoke,
+  leaseTimeToLive,
+  prefixEnd,
   put,
   range,
   remove,
+  requestProgress,
   txn,
   watch,
 } from './store/checked-calls.ts'
+export type { KeyValue, WatchMessage } from './store/contract.ts'
 export { type NextBoot, nextBoot, type SlotTable } from './updates/boot/slots.ts'
 export type { EngineHandle, EngineHandle as EngineDesk } from './updates/engine/handle.ts'
 export { ENGINE_RULES, type EngineConfig, type EngineRules } from './updates/engine/engine.ts'
@@ -104,7 +101,21 @@ export { SERVER_RULES, type ServerRules } from './updates/server/rules.ts'
 export type { UpdateService } from './updates/server/service.ts'
 export type { DockerWorldOptions } from './worlds/docker/docker-world.ts'
 export { dockerWorld } from './worlds/docker/on-demand.ts'
-export { acquire, attempt, reboot, release, setMax, status, unlock } from './testing/checked-lock.ts'
+export {
+  acquire,
+  acquireInWindow,
+  acquireUntilHeld,
+  attempt,
+  bootGood,
+  lockDaemon,
+  reboot,
+  release,
+  releaseUntilSure,
+  setMax,
+  status,
+  unlock,
+  untilOpen,
+} from './testing/checked-lock.ts'
 export { cluster, type ScheduleOptions } from './testing/drawing.ts'
 export { expectTrial, type ToHoldOptions, type TrialExpectation, TrialFailed } from './testing/expect-trial.ts'
 export { scheduleArbitrary } from './testing/schedules.ts'

@@ -42,3 +42,7 @@ export const compact: typeof plain.compact = checked(plain.compact, { revision: 
 export const leaseGrant: typeof plain.leaseGrant = checked(plain.leaseGrant, { ttlSeconds: NUMBER, options })
 export const leaseKeepAlive: typeof plain.leaseKeepAlive = checked(plain.leaseKeepAlive, { lease: TEXT, options })
 export const leaseRevoke: typeof plain.leaseRevoke = checked(plain.leaseRevoke, { lease: TEXT, options })
+export const leaseTimeToLive: typeof plain.leaseTimeToLive = checked(plain.leaseTimeToLive, { lease: TEXT, options })
+export const cancelWatch: typeof plain.cancelWatch = checked(plain.cancelWatch, { watch: NUMBER })
+export const requestProgress: typeof plain.requestProgress = checked(plain.requestProgress, { watch: NUMBER })
+export const prefixEnd: typeof plain.prefixEnd = checked(plain.prefixEnd, { prefix: TEXT })
