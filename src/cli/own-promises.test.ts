@@ -131,3 +131,22 @@ export default { actions: [spin] }`)
   const { status, stderr } = spawnSync(process.execPath, [main, 'run', 'spin.json'], options)
   expect([status, stderr]).toEqual([3, expect.stringMatching(/computes for ever.*seatrial\.config\.mjs:3:/s)])
 })
+
+test('a hunt that held says what is excepted, what had no case, and that the platform keeps something', () => {
+  const cwd = folderWith(`export default { invariants: [${mine}], except: ['backs-off'] }`)
+  writeFileSync(
+    join(cwd, 'counting.mjs'),
+    `import { record, reference } from '${new URL('../index.ts', import.meta.url).href}'
+    let boots = 0
+    export default { ...reference, name: 'counting', *lockDaemon(...given) {
+      yield* record({ kind: 'mine.boot', nth: ++boots })
+      yield* reference.lockDaemon(...given)
+    } }`,
+  )
+  const seatrial = typedIn(cwd)
+  const said = seatrial(...'hunt --platform ./counting.mjs --seed 1 --runs 3 --fleet never --out hunt'.split(' '))
+  expect(said.match(/.*backs-off.*/g)).toEqual(['except   backs-off'])
+  expect(said).toMatch(/^untried +mine had no case/m)
+  expect(said).toMatch(/^mind .*gave another history/m)
+  expect(seatrial('report', 'hunt')).toMatch(/Not judged, as asked: backs-off[^]*gave another history/)
+})

@@ -11,7 +11,7 @@ import { whyUnloadable } from './unloadable.ts'
 
 export type Config = OwnPromises & OwnKinds
 
-const KNOWN = ['invariants', 'goals', 'faults', 'actions']
+const KNOWN = ['invariants', 'goals', 'faults', 'actions', 'except']
 
 /**
  * @param folder where the command is typed

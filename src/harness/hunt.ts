@@ -28,7 +28,13 @@ export interface Caught extends Shrunk {
 
 /** `eventful`: of the runs that held the one that met the most goals, to show what held. */
 export type HuntOutcome =
-  | { readonly kind: 'held'; readonly tally: HuntTally; readonly eventful: Timed }
+  | {
+      readonly kind: 'held'
+      readonly tally: HuntTally
+      readonly eventful: Timed
+      /** Why that may not be trusted. */
+      readonly doubt?: string
+    }
   | ({
       readonly kind: 'found'
       readonly tally: HuntTally

@@ -16,16 +16,21 @@ import type { Schedule } from '../schedule/schedule.ts'
 import { expectedOf } from './expected.ts'
 import { askOwnGoal } from './own/goals.ts'
 
-/** Promises and goals of one's own, beside those that are always judged. */
+/** Promises and goals of one's own, beside the built-in ones. */
 export interface OwnPromises {
   readonly invariants?: readonly Invariant[]
   readonly goals?: readonly Goal[]
+  /** The ids of promises that the platform does not make. They are not judged, and reports say so. */
+  readonly except?: readonly string[]
 }
+
+const promisesOf = ({ invariants: own = [], except = [] }: OwnPromises): readonly Invariant[] =>
+  [...invariants, ...own].filter(({ id }) => !except.includes(id))
 
 /** @param tried a setting alone will do; what a schedule expects of its units is taken into account */
 export function judge(tried: Setting | Schedule, events: readonly Event[], own: OwnPromises = {}): Judgement {
   const view = viewOf(tried, events, 'steps' in tried ? expectedOf(tried) : undefined)
-  const judged = despiteTheHost(view, judgeInvariants(view, [...invariants, ...(own.invariants ?? [])]))
+  const judged = despiteTheHost(view, judgeInvariants(view, promisesOf(own)))
   const verdict = worst(judged)
   const late = judged.some(isLate)
   const asked = own.goals?.map((goal) => askOwnGoal(goal, view)) ?? []
@@ -49,12 +54,13 @@ export function judge(tried: Setting | Schedule, events: readonly Event[], own: 
     ...(waits.length === 0 ? {} : { waits }),
     ...(shut.length === 0 ? {} : { shutWindows: shut }),
     ...(unknown.length === 0 ? {} : { notKnown: unknown }),
+    ...(own.except?.length ? { except: own.except } : {}),
   }
 }
 
 /** Whether this one promise is broken: far less work than a whole judgement. */
 export function isBroken(id: string, schedule: Schedule, events: readonly Event[], own: OwnPromises = {}): boolean {
-  const promises = [...invariants, ...(own.invariants ?? [])].filter((each) => each.id === id)
+  const promises = promisesOf(own).filter((each) => each.id === id)
   return worst(judgeInvariants(viewOf(schedule, events, expectedOf(schedule)), promises)) === 'violated'
 }
 

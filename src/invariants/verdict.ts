@@ -66,4 +66,6 @@ export interface Judgement {
   readonly shutWindows?: readonly string[]
   /** What could not be judged, since nobody could know it, half a sentence each. Absent: nothing, or an older version judged. */
   readonly notKnown?: readonly string[]
+  /** The promises that somebody asked not to be judged. They are not among `invariants`. */
+  readonly except?: readonly string[]
 }

@@ -29,7 +29,9 @@ export const VERDICT_SIGNS: typeof VERDICT_WORDS = { holds: 'âœ”', violated: 'âœ
 
 export function headline(result: RunResult): string {
   const inVain = result.judgement.verdict === 'harness-fault' ? [] : notAsExpected(result)
-  return [verdictWords(result), ...inVain.map((what) => `Expected ${what}.`)].join(' ')
+  const { except } = result.judgement
+  const unjudged = except ? [`Not judged, as asked: ${shortened(except.join(', '), LONGEST)}.`] : []
+  return [verdictWords(result), ...inVain.map((what) => `Expected ${what}.`), ...unjudged].join(' ')
 }
 
 function verdictWords(result: RunResult): string {

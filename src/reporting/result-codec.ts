@@ -47,6 +47,7 @@ const judgement = z.object({
     .exactOptional(),
   shutWindows: ids.exactOptional(),
   notKnown: ids.exactOptional(),
+  except: ids.exactOptional(),
 })
 
 const counts = z.record(z.string(), z.number())

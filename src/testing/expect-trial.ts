@@ -2,6 +2,7 @@
 
 import { performance } from 'node:perf_hooks'
 import { inTurns } from '../cli/in-turns.ts'
+import { DeterminismCheck } from '../harness/own/determinism.ts'
 import { addOwnKinds } from '../harness/own/kinds.ts'
 import { checkedPieces } from '../harness/own/pieces.ts'
 import { mistakeIn } from '../harness/own/platform.ts'
@@ -13,6 +14,7 @@ import { type HuntTally, Tally } from '../harness/hunt-tally.ts'
 import { goalsMissed, onlyWaits } from '../harness/judge.ts'
 import { runTrialNow, type Tried } from '../harness/trial.ts'
 import type { Platform } from '../machine/platform.ts'
+import { reference } from '../machine/reference.ts'
 import type { Schedule } from '../schedule/schedule.ts'
 import { asPlain } from './drawing.ts'
 import type { Broken, neverJudged, reportOf } from './failure.ts'
@@ -126,14 +128,19 @@ async function huntInTime(platform: Platform, options: ToHoldOptions, at: string
   const { invariant, invariants = [], tuning, without = [] } = drawn
   const sought = invariant === undefined ? invariants : []
   const open = new OpenPromises(sought)
+  const determinism = platform === reference ? undefined : new DeterminismCheck()
+  const stop = (): boolean => passedMs() > SHRINKING * limitMs
   const outcome = await inTurns(
     hunt({
       ...(!tuning && { pace: 'quick' }), // a pace would replace the cluster's own times
       ...{ ...asPlain(drawn), world: guardedSim, platform, clock: passedMs, seed, maxRuns: runs },
       plainFirst: true,
-      onTried: (tried) => open.add(tried),
+      onTried: (tried) => {
+        open.add(tried)
+        determinism?.saw(tried)
+      },
       maxMs: HUNTING * (isEndless ? USUAL_MS : limitMs),
-      stop: () => passedMs() > SHRINKING * limitMs,
+      stop,
     }),
   )
   switch (outcome.kind) {
@@ -155,6 +162,8 @@ async function huntInTime(platform: Platform, options: ToHoldOptions, at: string
       if (undecided) throw await failed(platform, { ...undecided, out }, at, time)
       const isDrawn = (kind: string): boolean => ![without].flat().some((each) => each === kind)
       warn([...tooFewRuns(tally, runs), ...untried(tally, { invariants: sought, faults, actions }, isDrawn)], at)
+      const doubt = determinism?.warning((schedule) => runTrialNow(guardedSim, schedule, platform, drawn), stop)
+      if (doubt !== undefined) warn([doubt], at)
       return tally
     }
   }

@@ -51,6 +51,7 @@ const OF_BOTH: Readonly<Record<keyof OnOneSchedule, true>> = {
   goals: true,
   faults: true,
   actions: true,
+  except: true,
 }
 
 export const ON_ONE_SCHEDULE: Readonly<Record<keyof ToHoldOnOptions, true>> = { ...OF_BOTH, mayWait: true }

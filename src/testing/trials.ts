@@ -62,7 +62,7 @@ export function hunt(given: HuntOptions): ReturnType<typeof plainHunt> {
   return plainHunt({ ...asPlain(options), platform: checkedPlatform(options.platform) })
 }
 
-const OF_JUDGE: Readonly<Record<keyof OwnPromises, true>> = { invariants: true, goals: true }
+const OF_JUDGE: Readonly<Record<keyof OwnPromises, true>> = { invariants: true, goals: true, except: true }
 const OF_TRIAL: Readonly<Record<keyof TrialOptions, true>> = { ...OF_JUDGE, signal: true, onEvent: true, orders: true }
 const OF_HUNT: Readonly<Record<keyof HuntOptions, true>> = {
   ...{ world: true, platform: true, seed: true, maxRuns: true, maxMs: true, clock: true, invariant: true, ...OF_JUDGE },

@@ -1,7 +1,9 @@
 import { afterEach, beforeEach, describe, expect, jest, test } from '@jest/globals'
 import fc from 'fast-check'
 import { z } from 'zod'
+import { record } from '../history/own-events.ts'
 import { held, type Invariant, undecided } from '../invariants/invariant.ts'
+import type { Platform } from '../machine/platform.ts'
 import { reference } from '../machine/reference.ts'
 import { QUICK } from '../machine/tuning.ts'
 import { cluster } from '../schedule/arbitrary.ts'
@@ -150,5 +152,28 @@ describe('a platform whose only piece no machine uses', () => {
   ])('is warned of by %s', async (_, tried) => {
     await tried()
     expect(warnings).toEqual(['nothing of "mine" runs here (chooseSlot), only the reference: no machine has a channel'])
+  })
+})
+
+describe('a daemon that remembers its machine', () => {
+  const remembering = (memory: () => Set<string>): Platform => ({
+    ...reference,
+    *lockDaemon(context, notices) {
+      const seen = memory()
+      if (!seen.has(context.spec.id)) yield* record({ kind: 'mine.first-boot' })
+      seen.add(context.spec.id)
+      yield* reference.lockDaemon(context, notices)
+    },
+  })
+
+  test('in a variable that outlives a reboot is warned of', async () => {
+    const ofModule = new Set<string>()
+    await expectTrial(remembering(() => ofModule)).toHold(few)
+    expect(warnings).toEqual([expect.stringContaining('gave another history')])
+  })
+
+  test('for one boot is not', async () => {
+    await expectTrial(remembering(() => new Set())).toHold(few)
+    expect(warnings).toEqual([])
   })
 })

@@ -45,6 +45,7 @@ export class HuntThreads implements AsyncDisposable {
   #eventful: { readonly run: number; readonly tried: Timed }[] = []
   /** It is shown in place of a run that held. */
   #idle: Timed | undefined
+  #doubt: string | undefined
   #onFind: ((found: Found) => void) | undefined
   readonly #maxMs: number
   readonly #every: number | undefined
@@ -144,6 +145,7 @@ export class HuntThreads implements AsyncDisposable {
           if (this.#news.endsAt === Infinity) this.#eventful = [this.#mostEventful() ?? { run, tried }] // none is left out later
         },
         onIdle: (tried) => (this.#idle = tried),
+        onDoubt: (doubt) => (this.#doubt = doubt),
         onFound: (found) => {
           this.#catch.add(found)
           if ('died' in found) this.#shared.found(found.run, true) // the thread could not say so itself
@@ -170,7 +172,12 @@ export class HuntThreads implements AsyncDisposable {
     if (last && 'tried' in last) return { kind: 'harness-fault', tally, run: last.run, tried: last.tried }
     const eventful = this.#mostEventful()
     if (!eventful) throw this.signal.reason
-    return { kind: 'held', tally, eventful: this.#idle ?? eventful.tried }
+    return {
+      kind: 'held',
+      tally,
+      eventful: this.#idle ?? eventful.tried,
+      ...(this.#doubt !== undefined && { doubt: this.#doubt }),
+    }
   }
 
   /** Of those that met as many goals the first. */

@@ -27,6 +27,7 @@ export interface Listener {
   onEventful(run: number, tried: Timed): void
   /** A run without faults in which a unit has not run. */
   onIdle(tried: Timed): void
+  onDoubt(doubt: string): void
   /** A run that shows a bug of which this thread has not told before. */
   onFound(found: Found | Died): void
   /** One that it has told of. */
@@ -99,6 +100,8 @@ export class Hand implements AsyncDisposable {
         return this.#listener.onEventful(message.run, message.tried)
       case 'idle':
         return this.#listener.onIdle(message.tried)
+      case 'doubt':
+        return this.#listener.onDoubt(message.doubt)
       case 'found':
         return this.#listener.onFound(message.found)
       case 'again':

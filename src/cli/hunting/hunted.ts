@@ -38,7 +38,7 @@ export function huntedOf(outcome: HuntOutcome, ended: HuntEnd, job: HuntJob, abo
     ...(isCut && { cut: [index] }),
   }
   const violated = runs.flatMap(({ judgement }) => violatedBy(judgement))
-  const { caveats = [] } = job
+  const caveats = [...(job.caveats ?? []), ...('doubt' in outcome ? [outcome.doubt] : [])]
   const { pairs: _, ...sums } = tally
   return {
     runs,

@@ -37,6 +37,7 @@ export function printHunt(
       // none says anything, or each has broken a promise, though not the one that was looked for
       if (result.judgement.verdict !== 'holds') print(render(result, 'terminal').trimEnd())
       printHeld(result, tally, own)
+      if (outcome.doubt !== undefined) printCaveat(outcome.doubt)
       if (tally.covered && tally.covered.steps > 0 && isJudged)
         print(`${paint.dim('whole')}    ${coverage(tally.covered, sought)}`)
       break
@@ -62,6 +63,8 @@ export function printHunt(
   }
 }
 
+const printCaveat = (says: string): void => print(`${paint.yellow('mind')}     ${printableLine(says)}`)
+
 /** @param where the hunt lies, if there are several */
 export function printCutShort(asked: number, where?: string): void {
   const which = where === undefined ? '' : `${printableLine(where)}: `
@@ -77,7 +80,11 @@ export function printJoined(result: RunResult, hunts: number, worded: Worded): v
   const tally = { ...hunt, judged: hunt.judged ?? {}, waiting: hunt.waiting ?? 0 }
   print(`${paint.dim('joined')}   ${count(hunts, 'hunt')}`)
   for (const what of hunt.missing ?? []) print(`${paint.red('missing')}  ${printableLine(what)}`)
-  if (judgement.verdict === 'holds') return printHeld(result, tally, worded)
+  if (judgement.verdict === 'holds') {
+    printHeld(result, tally, worded)
+    for (const says of hunt.caveats ?? []) printCaveat(says)
+    return
+  }
   print(render(result, 'terminal').trimEnd())
   print(`${paint.dim('hunted')}   ${describe(tally)}`)
 }
@@ -113,7 +120,8 @@ const listed = (each: readonly string[]): string => printableLine(each.join(', '
 
 function printHeld(result: RunResult, tally: HuntTally, worded: Worded): void {
   const { judgement, hunt } = result
-  const promises = idsOf(invariants, tally.judged)
+  const { except = [] } = judgement
+  const promises = idsOf(invariants, tally.judged).filter((id) => !except.includes(id))
   const situations = idsOf(goals, tally.goals)
   const words = [...invariants, ...judgement.invariants, ...(worded.invariants ?? [])]
   const casesOf = (id: string): string => words.find((each) => each.id === id && each.cases)?.cases ?? 'case'
@@ -129,8 +137,13 @@ function printHeld(result: RunResult, tally: HuntTally, worded: Worded): void {
   const kept = unbroken.filter((id) => (tally.judged[id] ?? 0) > 0)
   const untried = unbroken.filter((id) => (tally.judged[id] ?? 0) === 0)
   print(`${paint.dim('kept')}     ${listed(kept.map((id) => `${id} (${count(tally.judged[id] ?? 0, casesOf(id))})`))}`)
-  if (untried.length > 0) print(`${paint.yellow('untried')}  ${listed(untried)}`)
+  if (except.length > 0) print(`${paint.yellow('except')}   ${listed(except)}`)
+  const { builtIn, own = [] } = Object.groupBy(untried, (id) =>
+    invariants.some((each) => each.id === id) ? 'builtIn' : 'own',
+  )
+  if (builtIn) print(`${paint.yellow('untried')}  ${listed(builtIn)}`)
   for (const says of [
+    ...own.map((id) => `${id} had no case: nothing says that it holds`),
     ...untriedKinds(tally, addedKinds(), (kind) => !isLeftOut(kind, result)),
     ...unknownInVain(tally),
   ])

@@ -15,6 +15,7 @@ import { standsStill, type Tried } from '../../harness/trial.ts'
 import { type Hit, Hunter, type HunterOptions, type Shrunk, type Timed } from '../../harness/hunter.ts'
 import { everyOne } from '../../harness/small-scope/clusters.ts'
 import type { OwnPromises } from '../../harness/judge.ts'
+import { DeterminismCheck } from '../../harness/own/determinism.ts'
 import { unusedPieces } from '../../harness/own/unused-pieces.ts'
 import { causeOf } from '../../invariants/fingerprint.ts'
 import type { Schedule } from '../../schedule/schedule.ts'
@@ -86,6 +87,8 @@ export type HuntMessage =
   | { readonly kind: 'eventful'; readonly run: number; readonly tried: Timed }
   /** Without any fault a unit of the job has not run, so that schedules which held say nothing of it. */
   | { readonly kind: 'idle'; readonly tried: Timed }
+  /** Why what held may not be trusted. */
+  | { readonly kind: 'doubt'; readonly doubt: string }
   | { readonly kind: 'found'; readonly found: Found }
   /** A bug of which this thread has told before. */
   | { readonly kind: 'again'; readonly run: number; readonly fingerprint: string }
@@ -115,8 +118,10 @@ async function work({ job, cells }: ThreadData): Promise<void> {
   const made = every ?? (job.around && new Neighbourhood(job.around, seed))
   /** Of the schedules that were given, the first in which a unit has not run. */
   let doubtful: Schedule | undefined
+  const determinism = path === undefined ? undefined : new DeterminismCheck()
   const onTried = (tried: Tried): void => {
     made?.saw(tried)
+    determinism?.saw(tried)
     if (run <= (job.around?.length ?? 0) && whyIdle(tried) !== undefined) doubtful ??= tried.schedule
   }
   const options: HunterOptions = {
@@ -184,8 +189,12 @@ async function work({ job, cells }: ThreadData): Promise<void> {
     if (batch === undefined || (await lookAt(batch))) break
   }
   const own = doubtful ? { ...doubtful, ...unitsBrought(doubtful), without: job.without } : job
-  const tried = told.size === 0 && !shared.stopped ? idleTrial(own, (schedule) => hunter.play(schedule)) : undefined
-  if (tried) tell({ kind: 'idle', tried })
+  if (told.size === 0 && !shared.stopped) {
+    const play = (schedule: Schedule): Timed => hunter.play(schedule)
+    const [tried, doubt] = [idleTrial(own, play), determinism?.warning(play, () => shared.stopped)]
+    if (tried) tell({ kind: 'idle', tried })
+    if (doubt !== undefined) tell({ kind: 'doubt', doubt })
+  }
   if (path !== undefined) await straysHappen()
   const orders = parentPort && on(parentPort, 'message')
   tell({ kind: 'done' })

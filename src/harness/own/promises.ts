@@ -4,9 +4,12 @@
 
 import type { OwnPromises } from '../judge.ts'
 import { goals } from '../../invariants/goals.ts'
+import { comesUp } from '../../invariants/comes-up.ts'
 import type { View } from '../../invariants/history/view.ts'
 import { invariants } from '../../invariants/index.ts'
 import { type Counted, held, type Invariant, undecided, violated } from '../../invariants/invariant.ts'
+import { noCrash } from '../../invariants/no-crash.ts'
+import { putToTheTest } from '../../invariants/put-to-the-test.ts'
 import type { Violation } from '../../invariants/verdict.ts'
 import { suggestion } from '../../runtime/meant.ts'
 import {
@@ -51,16 +54,34 @@ function plain(verdict: Counted): Counted {
 export function checkedPromises(own: OwnPromises): OwnPromises {
   refuse('invariants', own.invariants ?? [], ['promise', 'nature', 'cases', 'judge'], invariants)
   refuse('goals', own.goals ?? [], ['says', 'met'], goals)
+  refuseExceptions(own)
   return {
     ...(own.invariants && { invariants: own.invariants.map(checkedPromise) }),
     ...(own.goals && { goals: own.goals }),
+    ...(own.except && { except: own.except }),
+  }
+}
+
+/** Without them a run in which nothing happened would hold. */
+const ALWAYS_JUDGED = [comesUp.id, noCrash.id, putToTheTest.id]
+
+function refuseExceptions({ except = [], ...own }: OwnPromises): void {
+  const found = listOf(TEXT)(except)
+  if (found) throw new RangeError(`except${found.path} ${found.why}`)
+  for (const id of except) {
+    const why = ALWAYS_JUDGED.includes(id)
+      ? `${id} cannot be left out: all other promises rest on it`
+      : noSuchPromise(id, own)
+    if (why !== undefined) throw new RangeError(`except: ${why}`)
   }
 }
 
 /** A hunt for a promise that there is not would find nothing, whatever breaks. @returns undefined: there is one */
 export function noSuchPromise(invariant: string | undefined, own: OwnPromises): string | undefined {
   const known = [...invariants, ...(own.invariants ?? [])].map(({ id }) => id)
-  if (invariant === undefined || known.includes(invariant)) return undefined
+  if (invariant === undefined) return undefined
+  if (own.except?.includes(invariant)) return `the invariant "${invariant}" is looked for, and in except`
+  if (known.includes(invariant)) return undefined
   return `there is no invariant "${invariant}"${suggestion(invariant, known) || `, expected one of ${known.join(', ')}`}`
 }
 
