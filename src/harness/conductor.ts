@@ -12,6 +12,7 @@ import type { Schedule } from '../schedule/schedule.ts'
 import { range } from '../store/contract.ts'
 import { awaitEvent } from '../worlds/world.ts'
 import type { Orders } from './orders.ts'
+import type { OwnLiveness } from './own/liveness.ts'
 import { overdue } from './own/steps.ts'
 import { Quiescence } from './quiescence.ts'
 import { runStep } from './step-runner.ts'
@@ -22,12 +23,14 @@ export interface Conducting {
   readonly orders?: Orders | undefined
   /** Whether word of what happens takes time to arrive, as it does from containers. */
   readonly tellsLate?: boolean
+  /** Promises for which settling goes on though the cluster is at rest. */
+  readonly liveness?: OwnLiveness | undefined
 }
 
 /**
  * Conducts one trial of the schedule, from before the first machine has power until it may be judged.
  */
-export function* conduct(written: Schedule, { orders, tellsLate = false }: Conducting = {}): Program<void> {
+export function* conduct(written: Schedule, { orders, tellsLate = false, liveness }: Conducting = {}): Program<void> {
   const schedule = forTheSlowest(orders ? { ...written, steps: orders.steps } : written)
   const { tuning } = schedule
   const quiescence = new Quiescence(schedule)
@@ -58,8 +61,8 @@ export function* conduct(written: Schedule, { orders, tellsLate = false }: Condu
   if (lingersMs > 0) yield* sleep(lingersMs)
 
   yield* phase('settle')
-  const rest = yield* firstOf({ quiet: comeToRest(quiescence, tuning), late: pause(tuning.settleMs) })
-  if (rest.winner === 'quiet') yield* record<ConductorFact>({ kind: 'quiet' })
+  const isAtRest = yield* liveness ? settleUntilKept(liveness, quiescence, tuning) : settle(quiescence, tuning)
+  if (isAtRest) yield* record<ConductorFact>({ kind: 'quiet' })
   yield* phase('judge')
 }
 
@@ -114,6 +117,24 @@ function* comeUp({ topology, tuning }: Schedule, quiescence: Quiescence): Progra
   yield* until(() => quiescence.well)
   if (membersOf(topology).length === 0) return
   while ((yield* range({ key: 'health' })).kind !== 'ok') yield* sleep(tuning.heartbeatMs)
+}
+
+/** @returns whether the cluster has come to rest in its time */
+function* settle(quiescence: Quiescence, tuning: Tuning): Program<boolean> {
+  const rest = yield* firstOf({ quiet: comeToRest(quiescence, tuning), late: pause(tuning.settleMs) })
+  return rest.winner === 'quiet'
+}
+
+/** The same, and then on until the promises hold. Each look reads the whole history, so the waits between them double. */
+function* settleUntilKept(liveness: OwnLiveness, quiescence: Quiescence, tuning: Tuning): Program<boolean> {
+  const endsAt = (yield* now()) + tuning.settleMs
+  if (!(yield* settle(quiescence, tuning))) return false
+  for (let waitMs = tuning.callTimeoutMs; !liveness.holdsAt(yield* now()); waitMs *= 2) {
+    const leftMs = Math.max(0, endsAt - (yield* now()))
+    const rest = yield* firstOf({ quiet: stays(() => quiescence.quiet, waitMs), late: pause(leftMs) })
+    if (rest.winner === 'late') return quiescence.quiet
+  }
+  return true
 }
 
 /** How many starts of a unit are waited for: one in a crash loop has always just been started again. */

@@ -33,15 +33,17 @@ export function recordAtMost(
   world: InstantWorld,
   schedule: Schedule,
   platform: Platform,
+  own: OwnPromises,
 ): Recording | Flood {
   const events: Event[] = []
   let left = mostEvents
+  const count = (event: Event): void => {
+    if (left <= 0) throw new Flood(events)
+    left -= event.kind === 'call.repeated' ? event.times : 1 // calls take their time, also those that leave no event
+    events.push(event)
+  }
   try {
-    return recordNow(world, schedule, platform, (event) => {
-      if (left <= 0) throw new Flood(events)
-      left -= event.kind === 'call.repeated' ? event.times : 1 // calls take their time, also those that leave no event
-      events.push(event)
-    })
+    return recordNow(world, schedule, platform, count, own)
   } catch (error) {
     if (error instanceof Flood) return error
     throw error

@@ -111,7 +111,7 @@ export class Hunter {
     const { world, platform, clock, onTrial } = this.#options
     onTrial?.(schedule)
     const began = clock()
-    const recording = recordAtMost(patience * mostEventsOf(schedule), world, schedule, platform)
+    const recording = recordAtMost(patience * mostEventsOf(schedule), world, schedule, platform, this.#options)
     if (!(recording instanceof Flood)) {
       const judgement = judge(schedule, recording.events, this.#options)
       return { schedule, recording, judgement, wallMs: clock() - began }

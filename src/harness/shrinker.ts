@@ -100,7 +100,8 @@ export class Shrinker {
     // without Conflicts= in their files, instances may share a machine and go down together on any platform
     if (this.#invariant === replicasAvailable.id && letsMoreShare(candidate, schedule)) return false
     onTrial?.(candidate)
-    const recording = recordAtMost(Math.max(mostEventsOf(schedule), 2 * own.events.length), world, candidate, platform)
+    const mostEvents = Math.max(mostEventsOf(schedule), 2 * own.events.length)
+    const recording = recordAtMost(mostEvents, world, candidate, platform, this.#options)
     const { events } = recording
     this.#events += events.length
     if (recording instanceof Flood || !isBroken(this.#invariant, candidate, events, this.#options)) return false

@@ -11,6 +11,7 @@ import { conduct, type Conducting } from './conductor.ts'
 import { judge, type OwnPromises } from './judge.ts'
 import { withMeasuredApps } from './measured-apps.ts'
 import { type Orders, ORDERS_PORT } from './orders.ts'
+import { OwnLiveness } from './own/liveness.ts'
 
 export interface Tried {
   readonly schedule: Schedule
@@ -37,50 +38,74 @@ export async function runTrial(
   { signal, onEvent, orders, ...own }: TrialOptions = {},
 ): Promise<Tried> {
   const isReal = world.name === 'docker'
-  const trial = (): Trial => trialOf(schedule, platform, { orders, tellsLate: isReal })
+  const trial = (attempt: Attempt): Trial => trialOf(schedule, platform, own, attempt, { orders, tellsLate: isReal })
   // orders are given only once
   const recording = await (orders
-    ? world.run({ ...trial(), ...(onEvent && { onEvent }) }, signal)
+    ? world.run(trial(onEvent ? { onEvent } : {}), signal)
     : record(world, trial, onEvent, signal))
   const played = orders ? orders.asPlayed(schedule, recording) : schedule
   return tried(isReal ? withMeasuredApps(played, recording.events) : played, recording, own)
 }
 
 export function runTrialNow(world: InstantWorld, schedule: Schedule, platform: Platform, own?: OwnPromises): Tried {
-  return tried(schedule, recordNow(world, schedule, platform), own)
+  return tried(schedule, recordNow(world, schedule, platform, undefined, own), own)
 }
 
-/** Runs it, and leaves the judging to the caller. */
-export function recordNow(world: InstantWorld, schedule: Schedule, platform: Platform, onEvent?: Listener): Recording {
+/** Runs it, and leaves the judging to the caller. Its own promises have a say in when the run ends. */
+export function recordNow(
+  world: InstantWorld,
+  schedule: Schedule,
+  platform: Platform,
+  onEvent?: Listener,
+  own: OwnPromises = {},
+): Recording {
   for (const attempts = new Attempts(onEvent); ;) {
     try {
-      return world.runNow({ ...trialOf(schedule, platform), ...attempts.next() })
+      return world.runNow(trialOf(schedule, platform, own, attempts.next()))
     } catch (error) {
       attempts.failed(error)
     }
   }
 }
 
-async function record(world: World, trial: () => Trial, onEvent?: Listener, signal?: AbortSignal): Promise<Recording> {
+async function record(
+  world: World,
+  trial: (attempt: Attempt) => Trial,
+  onEvent?: Listener,
+  signal?: AbortSignal,
+): Promise<Recording> {
   for (const attempts = new Attempts(onEvent); ;) {
     try {
-      return await world.run({ ...trial(), ...attempts.next() }, signal)
+      return await world.run(trial(attempts.next()), signal)
     } catch (error) {
       attempts.failed(error)
     }
   }
 }
 
-const trialOf = (schedule: Schedule, platform: Platform, conducting: Conducting = {}): Trial => ({
-  topology: schedule.topology,
-  tuning: schedule.tuning,
-  startsAt: schedule.startsAt,
-  apps: schedule.apps,
-  seed: schedule.seed,
-  platform,
-  conductor: conduct(schedule, conducting),
-  ...(conducting.orders && { ports: { [ORDERS_PORT]: conducting.orders.port } }),
-})
+type Attempt = ReturnType<Attempts['next']>
+
+function trialOf(
+  schedule: Schedule,
+  platform: Platform,
+  own: OwnPromises,
+  attempt: Attempt,
+  conducting: Conducting = {},
+): Trial {
+  const liveness = OwnLiveness.of(schedule, own)
+  return {
+    topology: schedule.topology,
+    tuning: schedule.tuning,
+    startsAt: schedule.startsAt,
+    apps: schedule.apps,
+    seed: schedule.seed,
+    platform,
+    conductor: conduct(schedule, { ...conducting, liveness }),
+    ...(conducting.orders && { ports: { [ORDERS_PORT]: conducting.orders.port } }),
+    ...attempt,
+    ...(liveness && { onEvent: liveness.listener(attempt.onEvent) }),
+  }
+}
 
 const tried = (schedule: Schedule, recording: Recording, own?: OwnPromises): Tried => ({
   schedule,
