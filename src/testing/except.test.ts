@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals'
 import { bootGood, cluster, expectTrial, type Platform, QUICK, reboot, receive, reference } from '../index.ts'
-import { runTrialNow, type Schedule, simWorld, violatedBy } from '../index.ts'
+import { type OwnPromises, runTrialNow, type Schedule, simWorld, undecided, violatedBy } from '../index.ts'
 
 const lockless: Platform = {
   ...reference,
@@ -34,3 +34,15 @@ test.each([
   [{ except: ['no-crash'] }, 'no-crash cannot be left out'],
   [{ except: ['backs-off'], invariant: 'backs-off' }, 'is looked for, and in except'],
 ])('%j is refused', (given, why) => expect(trial.toHold(given)).rejects.toThrow(why))
+
+test('no run waits for a liveness promise that is excepted', () => {
+  const never = {
+    id: 'never',
+    promise: 'It comes.',
+    nature: 'liveness',
+    cases: 'run',
+    judge: () => undecided('not yet'),
+  } as const
+  const endWith = (own: OwnPromises) => runTrialNow(simWorld, asking('m0'), reference, own).recording.endedAt
+  expect(endWith({ invariants: [never], except: ['never'] })).toBe(endWith({}))
+})

@@ -19,8 +19,8 @@ export class OwnLiveness {
   readonly #events: Event[] = []
 
   /** @returns undefined: there is no such promise */
-  static of(schedule: Schedule, { invariants }: OwnPromises): OwnLiveness | undefined {
-    const promises = invariants?.filter(({ nature }) => nature === 'liveness')
+  static of(schedule: Schedule, { invariants, except }: OwnPromises): OwnLiveness | undefined {
+    const promises = invariants?.filter(({ id, nature }) => nature === 'liveness' && !except?.includes(id))
     return promises?.length ? new OwnLiveness(schedule, promises) : undefined
   }
 
