@@ -55,3 +55,9 @@ test('instances that are to be kept apart get plain names, and keep their Confli
     { unit: 'a@2.service', file: apart },
   ])
 })
+
+test('a find that hangs on an odd instant gives way to a plain story of its size', () => {
+  const bug = seededBugs.find(({ platform }) => platform.name === 'unlock-by-stranger')!
+  const steps = ['ask-reboot', 'power-cut'].map((kind) => ({ when: { at: 0 }, do: kind }))
+  expect(huntToTheEnd(huntFor(bug, 1))).toMatchObject({ minimal: { schedule: { steps } } })
+})

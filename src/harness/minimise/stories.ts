@@ -9,6 +9,7 @@ import type { Operation, Schedule, Step, TriggerEvent, When } from '../../schedu
 import { onPlainClusters, quickFor } from './cluster.ts'
 import { CHANGED_FILE, ODD_FILES, PLAIN_FILE, tiesTo } from './files.ts'
 import { bringsUnit } from './fleet.ts'
+import { delayOf } from './order.ts'
 import type { Search } from './search.ts'
 
 export const MOST_MACHINES = 3
@@ -75,10 +76,12 @@ export function storiesOfTwo(search: Search, isWorthARun: (story: Schedule) => b
   return search.startOver(pairs.filter(isWorthARun), most / 2) || search.startOver(stories.filter(isWorthARun), most)
 }
 
-/** Those with fewer steps or machines than the find has. */
+/** Those with fewer steps or machines than the find has; with as many too, where it hangs on an odd instant. */
 export function smallerStories(search: Search): void {
   const { steps, topology } = search.best
-  if (steps.length === 2) storiesOfTwo(search, (story) => story.topology.machines.length < topology.machines.length)
+  const isOdd = steps.some(({ when }) => delayOf(when) % 1_000 !== 0)
+  const most = topology.machines.length - (isOdd ? 0 : 1)
+  if (steps.length === 2) storiesOfTwo(search, (story) => story.topology.machines.length <= most)
   else if (steps.length > 2 && !storiesOfTwo(search)) ownStories(search, false)
 }
 
