@@ -1,10 +1,10 @@
 // A lock daemon of one's own need not know how writes of the lock get into the history. What it writes there with plain
 // operations is recorded here, as `recorded` of locksmith/lock.ts does it for the reference: who meant to do what, from which
-// revision on, and how it came out.
+// revision on, and how it came out. So is the first read that fails after a refusal: it has asked again then.
 
 import type { LockFact, LockOperation, MachineId } from '../history/event.ts'
 import { ended } from '../locksmith/lock.ts'
-import { decodeIfSound, FRESH, groupOfKey, type Semaphore } from '../locksmith/semaphore.ts'
+import { decodeIfSound, FRESH, groupOfKey, type Semaphore, semaphoreKey } from '../locksmith/semaphore.ts'
 import {
   Call,
   FirstOf,
@@ -26,6 +26,7 @@ import {
   type Txn,
   type TxnAnswer,
 } from '../store/contract.ts'
+import { inRange } from '../store/keys.ts'
 
 /** A semaphore that a request writes if all goes well. */
 interface LockWrite {
@@ -60,6 +61,8 @@ export class OwnLockWrites {
   readonly #told = new Set<string>()
   /** The revision of its last grant in each group. */
   readonly #granted = new Map<string, number>()
+  /** The group in which each machine was refused, until a read of it fails. */
+  readonly #refused = new Map<string, string>()
   #next = FIRST
 
   /** @param machine whose program it is; absent: a server's, which writes for whoever it lists */
@@ -76,7 +79,7 @@ export class OwnLockWrites {
     let last: Operation<unknown> | undefined
     while (step.done !== true) {
       // the package's `acquire` tells of a refusal, and its caller may do so again
-      if (isRefusal(step.value) && isRefusal(last)) {
+      if (tells(step.value, 'lock.busy') && tells(last, 'lock.busy')) {
         step = program.next()
         continue
       }
@@ -89,8 +92,24 @@ export class OwnLockWrites {
         continue
       }
       step = program.next(answer)
+      const unread = this.#unread(last, answer, asker)
+      if (unread && (step.done === true || !tells(step.value, 'lock.unread'))) yield* record(unread)
     }
     return step.value
+  }
+
+  /** What to record, if this was a failed read of a lock that was refused. */
+  #unread(operation: Operation<unknown>, answer: unknown, asker: MachineId | undefined): LockFact | undefined {
+    if (!(operation instanceof Call) || operation.port !== STORE_PORT) return undefined
+    const outcome = answer as Outcome<unknown>
+    if (outcome.kind === 'ok') return undefined
+    const { request } = operation.request as StoreEnvelope
+    for (const [by, group] of this.#refused) {
+      if ((asker ?? by) !== by || !reads(request, semaphoreKey(group))) continue
+      this.#refused.delete(by)
+      return { kind: 'lock.unread', group, by, reason: outcome.reason }
+    }
+    return undefined
   }
 
   *#perform(operation: Operation<unknown>, asker: MachineId | undefined): Program<unknown> {
@@ -103,6 +122,7 @@ export class OwnLockWrites {
     if (operation instanceof Record) {
       const fact = operation.event as LockFact
       if (fact.kind === 'lock.attempt') this.#told.add(fact.group)
+      if (fact.kind === 'lock.busy') this.#refused.set(fact.by, fact.group)
       if (fact.kind === 'lock.granted') return yield* this.#grant(fact)
     }
     if (operation instanceof Call) {
@@ -191,8 +211,13 @@ export class OwnLockWrites {
 
 const putsSemaphore = ({ kind, key }: Txn['then'][number]): boolean => kind === 'put' && groupOfKey(key) !== undefined
 
-const isRefusal = (operation: Operation<unknown> | undefined): boolean =>
-  operation instanceof Record && operation.event.kind === 'lock.busy'
+function reads(request: StoreRequest, key: string): boolean {
+  if (request.kind === 'txn') return [...request.then, ...request.otherwise].some((each) => reads(each, key))
+  return request.kind === 'range' && inRange(key, request.key, request.rangeEnd)
+}
+
+const tells = (operation: Operation<unknown> | undefined, kind: LockFact['kind']): boolean =>
+  operation instanceof Record && operation.event.kind === kind
 
 /** Whether it may write a semaphore, or start what may, or say that one is written. */
 const isOfLocks = (operation: Operation<unknown>): boolean =>
