@@ -23,3 +23,14 @@ test.each([
   for (const ms of [100, 200]) story.wait(ms).tell('m1', { kind: 'lock.busy', group: '', by: 'm1', holders: ['m0'] })
   expect(about(story.wait(heldMs).release('m0').wait(freeMs).acquire('m1').judged(), 'asks-again').kind).toBe(kind)
 })
+
+test.each([
+  ['1s', 'holds'],
+  ['1h', 'violated'],
+])('a daemon need not say that its window has closed: one of %s, %s', (length, kind) => {
+  const story = new LockStory(2).acquire('m0')
+  const machines = story.setting.topology.machines.map((spec) => ({ ...spec, window: { start: '0:00', length } }))
+  story.setting = { ...story.setting, topology: { machines }, startsAt: '2026-01-05T00:00:00Z' }
+  story.wait(500).tell('m1', { kind: 'lock.busy', group: '', by: 'm1', holders: ['m0'] })
+  expect(about(story.release('m0').wait(60_000).setMax(2).judged(), 'asks-again').kind).toBe(kind)
+})

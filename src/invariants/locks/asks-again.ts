@@ -50,10 +50,10 @@ function chanceMissed(view: View, busy: Busy, until: number) {
   }
 }
 
-/** A client of a server waits out a request that it gave up before it says that its window has closed. */
+/** Its window may have closed meanwhile. A daemon need not say so, and a client of a server says it late. */
 function mayGiveUp(view: View, busy: Busy, until: number): boolean {
   const spec = machineOf(view.topology, busy.by)
-  if (spec === undefined || !isOfServer(busy) || !hasHours(inForce(view, spec, busy.at))) return false
+  if (spec === undefined || !hasHours(inForce(view, spec, busy.at))) return false
   return opensAt(view, spec, busy.at, busy.at, until - busy.at) === undefined
 }
 
