@@ -14,6 +14,8 @@ import type { View } from './view.ts'
 interface Disturbance {
   /** What was out of order, where that lasted from one event to another. */
   readonly what?: string
+  /** It began with a reboot that the machine chose. */
+  readonly isReboot?: boolean
   readonly from: number
   until: number
 }
@@ -37,6 +39,14 @@ export function isCalmButFor(view: View, step: number, out: TakenOut, from: numb
   const amiss = [...disturbances(view).around(until, from)]
   return amiss.every((each) => own.includes(each.what ?? '')) && revokedBetween(view, from, until).length === 0
 }
+
+/** Was nothing out of order between the two instants, but for voluntary reboots of these machines? */
+export const isCalmButForReboots = (view: View, machines: readonly MachineId[], from: number, until: number): boolean =>
+  view.phases.has('storm') &&
+  [...disturbances(view).around(until, from)].every(
+    ({ what = '', isReboot }) => isReboot === true && machines.includes(what),
+  ) &&
+  revokedBetween(view, from, until).length === 0
 
 /** When the first disturbance began of those between two instants; the earlier instant, if that is before, or if it was calm. */
 export const disturbedSince = (view: View, from: number, until: number): number =>
@@ -74,11 +84,11 @@ const TELLING = [
 const disturbances = memoised((view): Spans<Disturbance> => {
   const all = [...starvations(view)]
   const open = new Map<string, Disturbance>()
-  const set = ({ what, begins }: Turn, at: number): void => {
+  const set = ({ what, begins, isReboot = false }: Turn, at: number): void => {
     const known = open.get(what)
     if (begins && known === undefined) {
       // what takes hold is told a moment later
-      const disturbance = { what, from: at - view.tuning.callTimeoutMs, until: Infinity }
+      const disturbance = { what, isReboot, from: at - view.tuning.callTimeoutMs, until: Infinity }
       all.push(disturbance)
       open.set(what, disturbance)
     } else if (!begins && known !== undefined) {
@@ -109,6 +119,7 @@ const disturbances = memoised((view): Spans<Disturbance> => {
 interface Turn {
   readonly what: string
   readonly begins: boolean
+  readonly isReboot?: boolean
 }
 
 const ofStep = (step: number): string => `step ${step}`
@@ -126,7 +137,7 @@ function turnOf(event: EventOf<(typeof TELLING)[number]>, faults: ReadonlyMap<nu
     case 'boot.started':
     case 'machine.off':
     case 'reboot.started':
-      return { what: event.machine, begins: true }
+      return { what: event.machine, begins: true, isReboot: event.kind === 'reboot.started' }
     case 'boot.good':
       return { what: event.machine, begins: false }
     case 'machine.frozen':

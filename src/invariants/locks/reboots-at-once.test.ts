@@ -1,5 +1,6 @@
 import { expect, test } from '@jest/globals'
 import { violatedBy } from '../../harness/judge.ts'
+import { FLEETLOCK_HOST } from '../../machine/topology.ts'
 import { about } from '../updates/update-story-fixture.ts'
 import { LockStory } from './lock-story-fixture.ts'
 
@@ -63,4 +64,53 @@ test('a need that was met counts, however soon the run ends', () => {
   story.tell('m0', { kind: 'reboot.asked', machine: 'm0' })
   expect(about(story.judged(), 'reboots-at-once')).toEqual({ kind: 'holds', judged: 0 })
   expect(about(story.acquire('m0').begin('m0').judged(), 'reboots-at-once')).toEqual({ kind: 'holds', judged: 1 })
+})
+
+test('it does not call a lock free whose slot the machine has taken', () => {
+  const story = new LockStory(2)
+  story.tell('m0', { kind: 'reboot.asked', machine: 'm0' })
+  expect(verdictOn(story.acquire('m0'))).toMatchObject({
+    violation: { says: expect.stringContaining('though it held a slot and nothing') },
+  })
+})
+
+/** m0 is asked while a machine reboots, and two slots of three are free. */
+function beside(story = new LockStory(2)): LockStory {
+  story.wait(10_000).setMax(3).acquire('m1').begin('m1').off('m1')
+  story.tell('m0', { kind: 'reboot.asked', machine: 'm0' })
+  return story
+}
+
+test('the reboot of a worker is no reason to leave a slot unused', () =>
+  expect(verdictOn(beside()).kind).toBe('violated'))
+
+test('that of an etcd member is one', () => {
+  const story = beside()
+  const machines = story.setting.topology.machines.map((spec) => ({ ...spec, roles: ['etcd' as const] }))
+  story.setting = { ...story.setting, topology: { machines } }
+  expect(verdictOn(story).kind).toBe('holds')
+})
+
+test('who loses a race against those that reboot may back off', () => {
+  const story = beside()
+  story.tell('m0', {
+    kind: 'lock.attempt',
+    attempt: 9,
+    group: '',
+    by: 'm0',
+    base: 1,
+    operation: 'acquire',
+    holder: 'm0',
+  })
+  story.tell('m0', { kind: 'lock.attempt-ended', attempt: 9, outcome: 'conflict' })
+  expect(verdictOn(story).kind).toBe('holds')
+})
+
+test("only somebody else's FleetLock server may have reasons of its own while a machine reboots", () => {
+  const story = beside(new LockStory(2, 'fleetlock'))
+  const machines = story.setting.topology.machines.map((spec) => ({ ...spec, group: 'default' }))
+  story.setting = { ...story.setting, topology: { machines } }
+  expect(verdictOn(story).kind).toBe('violated')
+  story.setMax(3).say(`${FLEETLOCK_HOST}.1`, { kind: 'fleetlock.on-trial', program: './server.py', slots: 3 })
+  expect(verdictOn(story).kind).toBe('holds')
 })

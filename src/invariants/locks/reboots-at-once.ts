@@ -2,7 +2,7 @@ import type { EventOf, MachineId } from '../../history/event.ts'
 import type { Semaphore } from '../../locksmith/semaphore.ts'
 import { machineOf, type MachineSpec, strategyOf, hasFleetLock } from '../../machine/topology.ts'
 import { hasHours } from '../../machine/window.ts'
-import { isCalm } from '../history/calm.ts'
+import { isCalm, isCalmButForReboots } from '../history/calm.ts'
 import { clock } from '../history/clock.ts'
 import { inForce, inForceDuring } from '../history/configurations.ts'
 import { eventsAmong, eventsOf } from '../history/kinds.ts'
@@ -25,11 +25,14 @@ export const rebootsAtOnce: Invariant = {
   cases: 'need',
   judge(view) {
     const withinMs = patienceMs(view)
-    return each(needsOf(view, withinMs), ({ need, from, begunAt }) => {
+    return each(needsOf(view, withinMs), ({ need, group, from, begunAt }) => {
       if (begunAt <= from + withinMs) return undefined
       const opened = from > need.at ? `its window had opened at ${clock(from)}, ` : ''
+      const holders = semaphoresDuring(view, group, from, from + withinMs).at(-1)?.holders ?? []
+      const free = holders.length === 0 ? 'the lock was free' : 'a slot was free'
+      const lock = holders.includes(need.machine) ? 'it held a slot' : free
       return {
-        says: `${need.machine} ${needWords(need)} at ${clock(need.at)}, and had not begun to reboot at ${clock(from + withinMs)}, though ${opened}the lock was free and nothing disturbed the cluster.`,
+        says: `${need.machine} ${needWords(need)} at ${clock(need.at)}, and had not begun to reboot at ${clock(from + withinMs)}, though ${opened}${lock} and nothing disturbed the cluster.`,
         at: from + withinMs,
         events: [need.id],
       }
@@ -43,6 +46,7 @@ const patienceMs = ({ topology, tuning }: View): number =>
 
 interface Chance {
   readonly need: RebootNeed
+  readonly group: string
   /** Since when it may reboot. */
   readonly from: number
   readonly begunAt: number
@@ -78,8 +82,27 @@ function* needsOf(view: View, withinMs: number): Generator<Chance> {
     if (!isFree(view, spec.id, group, from, Math.min(until, begunAt))) continue
     if (begunAt > until && mayBackOff(view, now, need, from)) continue
     // its reboot is the first thing that disturbs the cluster
-    if (begunAt <= until || isCalm(view, from, until)) yield { need, from, begunAt }
+    if (begunAt <= until || isUndisturbed(view, machine, from, until)) yield { need, group, from, begunAt }
   }
+}
+
+/**
+ * Slots are there for machines to reboot together, and one without an etcd member takes nothing from the others. But each race that is
+ * lost against it makes a pause longer, and of those inside somebody else's server no history tells.
+ */
+function isUndisturbed(view: View, machine: MachineId, from: number, until: number): boolean {
+  if (isCalm(view, from, until)) return true
+  if (eventsOf(view, 'fleetlock.on-trial').length > 0) return false
+  const workers = view.topology.machines.flatMap(({ id, roles }) =>
+    id === machine || roles.includes('etcd') ? [] : [id],
+  )
+  const since = from - view.tuning.lockBackoffMaxMs - view.tuning.callTimeoutMs
+  return (
+    isCalmButForReboots(view, workers, from, until) &&
+    !view.attempts.some(
+      ({ begun: { by, at }, ended }) => by === machine && since <= at && at <= until && ended?.outcome !== 'ok',
+    )
+  )
 }
 
 /**
@@ -92,7 +115,7 @@ function mayBackOff(view: View, { id, strategy }: MachineSpec, need: RebootNeed,
   const isRefused = ({ by, at: then }: EventOf<'lock.busy'>) =>
     by === id && Math.max(since, need.at) <= then && then < at
   if (eventsOf(view, 'lock.busy').some(isRefused)) return true
-  if (strategy === 'fleetlock') return !isCalm(view, since, at)
+  if (strategy === 'fleetlock') return !isUndisturbed(view, id, since, at)
   const isRecent = (event: EventOf<'lock.unread' | 'lock.attempt'>) =>
     event.by === id && since <= event.at && event.at <= at
   return (
