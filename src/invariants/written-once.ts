@@ -1,6 +1,9 @@
-import { jobKey } from '../fleet/registry/keys.ts'
+import { PREFIX as FLEET_PREFIX, jobKey } from '../fleet/registry/keys.ts'
 import { parseKey } from '../fleet/registry/parse-key.ts'
 import type { EventOf } from '../history/event.ts'
+import { AIRLOCK_ROOT } from '../locksmith/fleetlock/airlock-document.ts'
+import { ROOT as LOCK_ROOT } from '../locksmith/semaphore.ts'
+import { PREFIX as UPDATES_PREFIX } from '../updates/server/keys.ts'
 import { onlyLooks } from './history/applied.ts'
 import { isCalm } from './history/calm.ts'
 import { clock } from './history/clock.ts'
@@ -10,6 +13,9 @@ import { held, type Invariant, violated } from './invariant.ts'
 
 /** Whoever lost an answer, or another's word, may have to write something once more. */
 const MOST_AGAIN = 1
+
+/** What a write means under other keys only their program knows: it may be a heartbeat. */
+const JUDGED = [LOCK_ROOT, AIRLOCK_ROOT, UPDATES_PREFIX, FLEET_PREFIX]
 
 /**
  * Each write wakes everybody who watches, and stays in the store's history until that is compacted. Whoever writes again and again has
@@ -27,7 +33,8 @@ export const writtenOnce: Invariant = {
     const changes = eventsOf(view, 'step.applied').filter((event) => !onlyLooks(view, event))
     const asked = new Timeline(changes, ({ at }) => at)
     const known = new Map<string, { readonly event: EventOf<'store.put'>; readonly again: number }>()
-    for (const event of view.writes) {
+    const writes = view.writes.filter(({ key }) => JUDGED.some((prefix) => key.startsWith(prefix)))
+    for (const event of writes) {
       if (event.kind === 'store.deleted') {
         known.delete(event.key)
         continue
@@ -47,6 +54,6 @@ export const writtenOnce: Invariant = {
       }
       known.set(event.key, { event, again })
     }
-    return held(view.writes.length)
+    return held(writes.length)
   },
 }

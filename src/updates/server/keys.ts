@@ -17,7 +17,7 @@ export interface Keys {
   readonly activity: (track: string, count: number) => string
 }
 
-const PREFIX = 'seatrial.updates/'
+export const PREFIX = 'seatrial.updates/'
 
 /** Which application all the rest is of. */
 export const APPLICATION_KEY = `${PREFIX}application`
