@@ -61,7 +61,7 @@ function contradicts(version: Version, { begun }: Attempt): string | undefined {
   }
   const expected = effect(version.previous ?? UNWRITTEN, begun)
   if (expected === undefined || version.semaphore === undefined || !same(expected, version.semaphore)) {
-    return `it should have written ${expected ? show(expected) : 'nothing'}, but ${show(version.semaphore)} was written`
+    return `the ${begun.operation} by ${begun.by} should have written ${expected ? `"${show(expected)}"` : 'nothing'}`
   }
   return undefined
 }

@@ -25,7 +25,7 @@ test('it knows what it has done itself, however short ago', () => {
 const saidOf = (story: LockStory): string => says(story.judged(), 'reboot-holds-lock')
 
 /** A daemon that names a revision in which it wrote a key of its own. */
-function beginsWith(story: LockStory, revision: number): LockStory {
+function beginsWith(story: LockStory, revision: number | null): LockStory {
   story.say('m0.1', { kind: 'reboot.started', machine: 'm0', group: '', strategy: 'etcd-lock', revision })
   return story
 }
@@ -52,4 +52,11 @@ test("it names no key to somebody else's server, whose answers count", () => {
   const story = new LockStory(3, 'fleetlock')
   story.say(`${FLEETLOCK_HOST}.1`, { kind: 'fleetlock.on-trial', program: './server.py', slots: 1 })
   expect(saidOf(story.begin('m0'))).toMatch(/: it never took it\.$/)
+})
+
+test('a daemon that took the lock, and names no revision, is told that', () => {
+  expect(saidOf(beginsWith(holding(), null))).toMatch(
+    /without naming its slot: it is a holder in revision 1, but gave null for the revision\.$/,
+  )
+  expect(saidOf(beginsWith(holding().release('m0'), null))).toMatch(/without the lock: it was a holder no more\.$/)
 })

@@ -25,7 +25,7 @@ export const rebootHoldsLock: Invariant = {
       const why = notHolding(view, reboot)
       if (why === undefined) return undefined
       return {
-        says: `${reboot.machine} began a reboot at ${clock(reboot.started.at)} without the lock: ${why.says}.`,
+        says: `${reboot.machine} began a reboot at ${clock(reboot.started.at)} without ${why.without ?? 'the lock'}: ${why.says}.`,
         at: reboot.started.at,
         events: [...why.events, reboot.started.id],
       }
@@ -33,14 +33,21 @@ export const rebootHoldsLock: Invariant = {
   },
 }
 
-function notHolding(view: View, reboot: Reboot): { says: string; events: readonly string[] } | undefined {
+interface Why {
+  /** What it lacked. Absent: the lock. */
+  readonly without?: string
+  readonly says: string
+  readonly events: readonly string[]
+}
+
+function notHolding(view: View, reboot: Reboot): Why | undefined {
   const { at } = reboot.started
   if (hasOtherLock(view, reboot)) {
     const nobody = `Nobody wrote ${semaphoreKey(reboot.group)} in the whole run`
     return { says: `it never took it. ${nobody}, and that key alone counts as the lock of its group`, events: [] }
   }
   const revision = grantOf(view, reboot)
-  if (revision === null) return { says: 'it never took it', events: [] }
+  if (revision === null) return withoutGrant(view, reboot)
   const version = semaphoreAt(view, reboot.group, revision)
   if (!version) return { says: `its group had no semaphore yet in revision ${revision}`, events: [] }
   if (!version.semaphore?.holders.includes(reboot.machine)) {
@@ -55,6 +62,18 @@ function notHolding(view: View, reboot: Reboot): { says: string; events: readonl
   }
   const own = lost && lost.event.at <= at && ownRelease(view, reboot, revision)
   return own ? { says: `it had given it back itself at ${clock(own.at)}`, events: [own.id, lost.event.id] } : undefined
+}
+
+/** It names no revision in which it held a slot, though there may be one. */
+function withoutGrant(view: View, { machine, group, started }: Reboot): Why {
+  const last = view.versions
+    .get(group)
+    ?.findLast(({ event, added, removed }) => event.at <= started.at && [...added, ...removed].includes(machine))
+  if (!last) return { says: 'it never took it', events: [] }
+  const events = [last.event.id]
+  if (last.removed.includes(machine)) return { says: 'it was a holder no more', events }
+  const says = `it is a holder in revision ${last.revision}, but gave null for the revision`
+  return { without: 'naming its slot', says, events }
 }
 
 /** It goes by a grant, and there is no semaphore: its platform may keep a lock under a key that no judge reads. Of somebody else's server the answers count. */
