@@ -97,3 +97,7 @@ test('good-mark-forgotten asks a release whether it is healthy', () => {
   const hangs: Step = { when: { at: 0 }, do: 'publish', version: '1.1.0', channel: 'alpha', behaviour: 'hangs' }
   expect(brokenBy('good-mark-forgotten', { ...story({ channel: 'alpha' }, hangs), tuning: QUICK_UPDATES })).toEqual([])
 })
+
+test.each(['a blackout', 'a late write'] as const)('released-at-start is right about %s', (what) =>
+  expect(brokenBy('released-at-start', STORIES[what])).toEqual([]),
+)
