@@ -46,7 +46,12 @@ test('promises, goals and steps of one’s own are told as the results have them
   const judgement = { ...run.judgement, invariants: [...run.judgement.invariants, own] }
   await hunted('own', { seed: 8, of: 1, runs: 64, done: [1] }, { ...seen, seed: 8 }, { ...run, id: 'z', judgement })
   await merge('s1 s2 s3 own')
-  const lines = [/^kept .*mine \(5 outages\)$/m, /^untried .*, idle$/m, /^met +fast \(2\)$/m, /^not met .*, never$/m]
+  const lines = [
+    /^kept .*mine \(5 outages\)$/m,
+    /^untried +idle had no case/m,
+    /^met +fast \(2\)$/m,
+    /^not met .*, never$/m,
+  ]
   for (const line of [...lines, /^untried +no step "odd" was seen to take effect/m])
     expect(said(process.stdout)).toMatch(line)
 })
