@@ -1,5 +1,6 @@
 // The images are what their names say: each is started once, and asked for its version.
 
+import { text } from 'node:stream/consumers'
 import { afterAll, expect, test } from '@jest/globals'
 import { findEngine } from '../src/worlds/docker/engine/find-engine.ts'
 import { ensureImages } from '../src/worlds/docker/images/ensure-images.ts'
@@ -17,15 +18,13 @@ const images = await ensureImages(engine)
 afterAll(() => sweep(engine, { runId }))
 
 async function says(image: string, configure: (container: InstanceType<typeof GenericContainer>) => void) {
-  const lines: string[] = []
-  const container = new GenericContainer(image)
-    .withLabels(runLabels(runId))
-    .withWaitStrategy(Wait.forOneShotStartup())
-    .withLogConsumer((stream) => stream.on('data', (line: Buffer | string) => lines.push(String(line))))
+  const container = new GenericContainer(image).withLabels(runLabels(runId)).withWaitStrategy(Wait.forOneShotStartup())
   configure(container)
   const started = await container.start()
+  // to its end: the container may have exited before any of its log has arrived
+  const said = await text(await started.logs())
   await started.stop()
-  return lines.join('')
+  return said
 }
 
 test('etcd is etcd, in the version of its tag', async () => {
