@@ -2,6 +2,7 @@
 // says neither, and has to stay the same to the byte when it is played again. So both are read from the times of its events.
 
 import type { Event, EventOf, MachineId } from '../history/event.ts'
+import { triggersOf } from '../history/triggers.ts'
 import { hasHours } from '../machine/window.ts'
 import type { Step, When } from '../schedule/schedule.ts'
 import type { RunResult } from './result.ts'
@@ -68,14 +69,13 @@ const begins = (phase: 'storm' | 'heal' | 'judge') => (event: Event) => event.ki
 
 const keyOf = (kind: string, machine?: MachineId): string => (machine === undefined ? kind : `${kind} ${machine}`)
 
-/** When each trigger came since the storm began, as `worlds/await-event.ts` shows events to steps. */
+/** When each trigger came since the storm began. */
 function triggersIn(events: readonly Event[]): ReadonlyMap<string, readonly number[]> {
   const times = new Map<string, number[]>()
   for (const event of events.slice(events.findIndex(begins('storm')))) {
     if (begins('judge')(event)) break
-    const isServersGrant = event.kind === 'reboot.started' && event.strategy === 'fleetlock'
-    for (const kind of isServersGrant ? [event.kind, 'lock.granted'] : [event.kind]) {
-      for (const key of new Set([keyOf(kind), keyOf(kind, whoseIs(event))])) {
+    for (const { on, machine } of triggersOf(event)) {
+      for (const key of new Set([keyOf(on), keyOf(on, machine)])) {
         const before = times.get(key)
         if (before) before.push(event.at)
         else times.set(key, [event.at])
@@ -83,10 +83,4 @@ function triggersIn(events: readonly Event[]): ReadonlyMap<string, readonly numb
     }
   }
   return times
-}
-
-function whoseIs(event: Event): MachineId | undefined {
-  if (event.kind === 'lock.granted') return event.holder
-  if (event.kind === 'lock.attempt') return event.by
-  return 'machine' in event ? event.machine : undefined
 }

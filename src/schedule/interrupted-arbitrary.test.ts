@@ -28,7 +28,7 @@ describe('an interruption', () => {
     for (const { when, ...fault } of firsts) {
       if (!('on' in when) || !('machine' in fault)) throw new Error(`${fault.do} waits for nothing, or hits no machine`)
       expect(when.machine).toBe(fault.machine)
-      const isOfWorkers = [...UPDATE_TRIGGERS, ...FLEET_TRIGGERS].includes(when.on)
+      const isOfWorkers = [...UPDATE_TRIGGERS, ...FLEET_TRIGGERS].some((on) => on === when.on)
       if (isOfWorkers) expect(['m3', 'm4']).toContain(fault.machine)
     }
   })

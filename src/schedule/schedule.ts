@@ -4,6 +4,7 @@
 import { z } from 'zod'
 import type { ActionStep } from '../actions/index.ts'
 import type { FaultStep } from '../faults/index.ts'
+import { OWN, type OwnTrigger } from '../history/triggers.ts'
 import { suggestion } from '../runtime/meant.ts'
 import type { Setting } from '../machine/setting.ts'
 import type { Topology } from '../machine/topology.ts'
@@ -54,11 +55,14 @@ export const TRIGGER_EVENTS = [
 ] as const
 export type TriggerEvent = (typeof TRIGGER_EVENTS)[number]
 
+/** An earlier one is the simpler one. Those of one's own come first: they say most to whoever wrote the program. */
+export const placeOfTrigger = (on: TriggerEvent | OwnTrigger): number => TRIGGER_EVENTS.findIndex((each) => each === on)
+
 /** Milliseconds after the storm began, or after an event happens in it: the first time, or the `nth`. */
 export type When =
   | { readonly at: number }
   | {
-      readonly on: TriggerEvent
+      readonly on: TriggerEvent | OwnTrigger
       readonly machine?: string | undefined
       readonly nth?: number | undefined
       readonly plusMs: number
@@ -99,7 +103,9 @@ export interface Schedule extends Setting {
 export const whenSchema = z.union([
   z.strictObject({ at: z.int().nonnegative().describe('Milliseconds after the storm began') }),
   z.strictObject({
-    on: z.enum(TRIGGER_EVENTS).describe('The event to wait for'),
+    on: z
+      .union([z.enum(TRIGGER_EVENTS), z.templateLiteral([OWN, z.string().min(1)])])
+      .describe('The event to wait for; own:KIND for one that your platform records'),
     machine: z.string().optional().describe('The machine that it must happen on. Absent: any'),
     nth: z.int().positive().optional().describe('Which time that it happens in the storm. Absent: the first'),
     plusMs: z.int().nonnegative().describe('How long after the event'),

@@ -1,5 +1,6 @@
 // A schedule's steps in plain words, for whoever reads a report.
 
+import { isOwnTrigger, OWN } from '../history/triggers.ts'
 import { isFault, wordsOf } from './kinds.ts'
 import type { Operation, Step, TriggerEvent, When } from './schedule.ts'
 
@@ -43,7 +44,8 @@ const TRIGGER_WORDS: Readonly<Record<TriggerEvent, string>> = {
 
 function describeWhen(at: When): string {
   if ('at' in at) return `at ${seconds(at.at)}`
-  const what = TRIGGER_WORDS[at.on] + (at.nth === undefined ? '' : ` for the ${ordinal(at.nth)} time`)
+  const event = isOwnTrigger(at.on) ? `records ${at.on.slice(OWN.length)}` : TRIGGER_WORDS[at.on]
+  const what = event + (at.nth === undefined ? '' : ` for the ${ordinal(at.nth)} time`)
   const subject = at.on === 'store.leader' ? what : `${at.machine ?? 'any machine'} ${what}`
   return at.plusMs === 0 ? `when ${subject}` : `${seconds(at.plusMs)} after ${subject}`
 }

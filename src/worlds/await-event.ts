@@ -3,6 +3,7 @@
 
 import type { Event, MachineId } from '../history/event.ts'
 import type { Recorder } from '../history/recorder.ts'
+import { type Trigger, triggersOf } from '../history/triggers.ts'
 import type { Reply } from '../runtime/host.ts'
 import type { AwaitRequest } from './world.ts'
 
@@ -20,13 +21,12 @@ type ByMachine = Map<MachineId | undefined, Set<Waiter>>
 /** Answers with the first event from now on that will do; forgets whoever waits no more. */
 export function awaitEvent(recorder: Recorder): (request: AwaitRequest, reply: Reply) => void {
   const forAnything = new Set<Waiter>()
-  const forKinds = new Map<Event['kind'], ByMachine>()
+  const forKinds = new Map<Trigger['on'], ByMachine>()
   let began = 0
   recorder.listen((event) => {
     // a copy: who begins to wait meanwhile is shown the next event, not this one
     const waiters = [...forAnything]
-    addFor(event, forKinds.get(event.kind), waiters)
-    if (isServersGrant(event)) addFor(event, forKinds.get('lock.granted'), waiters)
+    for (const { on, machine } of triggersOf(event)) addFor(machine, forKinds.get(on), waiters)
     for (const waiter of waiters) show(event, waiter)
   })
   return ({ until, of, about }, reply) => {
@@ -40,16 +40,13 @@ export function awaitEvent(recorder: Recorder): (request: AwaitRequest, reply: R
   }
 }
 
-function addFor(event: Event, byMachine: ByMachine | undefined, waiters: Waiter[]): void {
+function addFor(about: MachineId | undefined, byMachine: ByMachine | undefined, waiters: Waiter[]): void {
   if (byMachine === undefined) return
-  for (const machine of new Set([undefined, whoseIs(event)])) {
+  for (const machine of new Set([undefined, about])) {
     for (const waiter of byMachine.get(machine) ?? []) waiters.push(waiter)
   }
   waiters.sort(inOrder)
 }
-
-/** A machine that asks a FleetLock server records no grant, of which it learns no revision. It reboots as soon as it has one. */
-const isServersGrant = (event: Event): boolean => event.kind === 'reboot.started' && event.strategy === 'fleetlock'
 
 const inOrder = (one: Waiter, other: Waiter): number => one.order - other.order
 
@@ -57,11 +54,4 @@ function show(event: Event, waiter: Waiter): void {
   if (!waiter.among.has(waiter) || (waiter.reply.open && !waiter.until(event))) return
   waiter.among.delete(waiter)
   waiter.reply.answer(event)
-}
-
-/** The machine that an event is about, if it is about one. */
-function whoseIs(event: Event): MachineId | undefined {
-  if (event.kind === 'lock.granted') return event.holder
-  if (event.kind === 'lock.attempt') return event.by
-  return 'machine' in event ? event.machine : undefined
 }

@@ -3,6 +3,7 @@
 // only: nothing of Docker, nothing of the simulation.
 
 import type { Event, MachineId } from '../history/event.ts'
+import type { Trigger } from '../history/triggers.ts'
 import type { WritesProbe } from '../machine/late-writes.ts'
 import type { LostAnswers } from '../machine/lost-answers.ts'
 import type { Platform } from '../machine/platform.ts'
@@ -127,7 +128,7 @@ export interface AwaitRequest {
   readonly kind: 'await'
   readonly until: (event: Event) => boolean
   /** Only events of this kind are considered. */
-  readonly of?: Event['kind'] | undefined
+  readonly of?: Trigger['on'] | undefined
   /** And of those, only the ones about this machine. */
   readonly about?: MachineId | undefined
 }
@@ -249,7 +250,7 @@ export const loseAnswers = (machine: MachineId, how: LostAnswers | undefined): W
  * @param of if given, only events of this kind are considered: that is cheaper where many wait
  * @param about if given, only those of them that are about this machine
  */
-export const awaitEvent = (until: (event: Event) => boolean, of?: Event['kind'], about?: MachineId): WorldCall<Event> =>
+export const awaitEvent = (until: (event: Event) => boolean, of?: Trigger['on'], about?: MachineId): WorldCall<Event> =>
   call({ kind: 'await', until, of, about })
 
 /** Everything a world needs to run one trial. */

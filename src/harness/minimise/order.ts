@@ -4,7 +4,7 @@
 import { parseGoDuration } from '../../locksmith/go-duration.ts'
 import type { MachineSpec } from '../../machine/topology.ts'
 import { kinds, namedBy, placeOf } from '../../schedule/kinds.ts'
-import { type Schedule, type Step, TRIGGER_EVENTS, type When } from '../../schedule/schedule.ts'
+import { type Schedule, type Step, placeOfTrigger, type When } from '../../schedule/schedule.ts'
 import { misnamedIn } from './unit-names.ts'
 
 /** Seeds up to this one are as good as each other, until all else is the same. */
@@ -46,7 +46,7 @@ const MEASURES: readonly ((schedule: Schedule) => number)[] = [
   misnamedIn,
   ({ steps }) => sum(steps, (step) => JSON.stringify({ ...step, when: 0, forMs: 0 }).replaceAll(NUMBER, ':0').length),
   ({ steps }) => sum(numbersIn(steps), unroundness),
-  ({ steps }) => sum(steps, ({ when }) => ('on' in when ? TRIGGER_EVENTS.indexOf(when.on) : 0)),
+  ({ steps }) => sum(steps, ({ when }) => ('on' in when ? placeOfTrigger(when.on) : 0)),
   ({ steps }) => sum(numbersIn(steps), (number) => number),
   ({ topology, steps }) => {
     const places = new Map(topology.machines.map(({ id }, index) => [id, index]))

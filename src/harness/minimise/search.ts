@@ -3,7 +3,7 @@
 import type { Event } from '../../history/event.ts'
 import { type MachineSpec, membersOf } from '../../machine/topology.ts'
 import { namedBy, placeOf, renamed } from '../../schedule/kinds.ts'
-import { type Schedule, type Step, stepProblems, stepSchema, TRIGGER_EVENTS } from '../../schedule/schedule.ts'
+import { type Schedule, type Step, stepProblems, stepSchema, placeOfTrigger } from '../../schedule/schedule.ts'
 import { settingProblems } from '../../schedule/setting-schema.ts'
 import { delayOf, isSimpler, MOST_PLAIN_SEED, simplestFirst, textOf } from './order.ts'
 
@@ -183,6 +183,6 @@ function called(machine: MachineSpec, names: ReadonlyMap<string, string>): Machi
 function earlierFirst(one: Step, other: Step): number {
   const [a, b] = [one.when, other.when]
   if ('at' in a !== 'at' in b) return 'at' in a ? -1 : 1
-  if ('on' in a && 'on' in b && a.on !== b.on) return TRIGGER_EVENTS.indexOf(a.on) - TRIGGER_EVENTS.indexOf(b.on)
+  if ('on' in a && 'on' in b && a.on !== b.on) return placeOfTrigger(a.on) - placeOfTrigger(b.on)
   return delayOf(a) - delayOf(b) || placeOf(one.do) - placeOf(other.do)
 }
