@@ -5,6 +5,8 @@ import type { Schedule } from '../schedule/schedule.ts'
 import { BATCH, drawn } from './draws.ts'
 import { type HuntTally, Tally } from './hunt-tally.ts'
 import { Hunter, type HunterOptions, type Shrunk, type Timed } from './hunter.ts'
+import { Aiming } from './own/aiming.ts'
+import type { Tried } from './trial.ts'
 
 export interface HuntOptions extends HunterOptions {
   readonly seed: number
@@ -55,9 +57,15 @@ export function* hunt(options: HuntOptions): Generator<HuntTally, HuntOutcome, v
     eventful = tried
     options.onEventful?.(tried)
   }
-  const hunter = new Hunter({ ...options, onEventful })
+  const aiming = new Aiming(options)
+  const onTried = (tried: Tried): void => {
+    aiming.saw(tried)
+    options.onTried?.(tried)
+  }
+  const hunter = new Hunter({ ...options, onTried, onEventful })
   let toldMs = 0
-  for (const original of drawn(options, seed)) {
+  for (const schedule of drawn(options, seed)) {
+    const original = aiming.instead(schedule, tally.runs + 1)
     const hit = hunter.look(original, tally)
     const ms = clock() - started
     if (hit) {

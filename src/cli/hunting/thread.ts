@@ -15,6 +15,7 @@ import { standsStill, type Tried } from '../../harness/trial.ts'
 import { type Hit, Hunter, type HunterOptions, type Shrunk, type Timed } from '../../harness/hunter.ts'
 import { everyOne } from '../../harness/small-scope/clusters.ts'
 import type { OwnPromises } from '../../harness/judge.ts'
+import { Aiming } from '../../harness/own/aiming.ts'
 import { DeterminismCheck } from '../../harness/own/determinism.ts'
 import { unusedPieces } from '../../harness/own/unused-pieces.ts'
 import { causeOf } from '../../invariants/fingerprint.ts'
@@ -116,11 +117,13 @@ async function work({ job, cells }: ThreadData): Promise<void> {
   const every =
     job.every === undefined ? undefined : everyOne({ ...rest, world: simWorld, ...(units && { units }) }, job.every)
   const made = every ?? (job.around && new Neighbourhood(job.around, seed))
+  const aiming = made ? undefined : new Aiming({ ...job, ...promises })
   /** Of the schedules that were given, the first in which a unit has not run. */
   let doubtful: Schedule | undefined
   const determinism = path === undefined ? undefined : new DeterminismCheck()
   const onTried = (tried: Tried): void => {
     made?.saw(tried)
+    aiming?.saw(tried)
     determinism?.saw(tried)
     if (run <= (job.around?.length ?? 0) && whyIdle(tried) !== undefined) doubtful ??= tried.schedule
   }
@@ -171,7 +174,7 @@ async function work({ job, cells }: ThreadData): Promise<void> {
     run = batch * BATCH
     for (const schedule of batches.at(batch)) {
       if (!shared.wants(++run)) break
-      const hit = hunter.look(schedule, tally)
+      const hit = hunter.look(aiming?.instead(schedule, run) ?? schedule, tally)
       if (path !== undefined) await setImmediate() // for what it has set off; a timer would cost a millisecond each time
       ends = hit !== undefined && tellOf(hit)
       if (ends || (isLate() && !shared.hasFindAfter(run))) break
