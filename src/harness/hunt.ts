@@ -74,8 +74,10 @@ export function* hunt(options: HuntOptions): Generator<HuntTally, HuntOutcome, v
       if (invariant === undefined) return { kind: 'harness-fault', ...so, tried }
       return { kind: 'found', ...so, invariant, original, ...hunter.shrink(hit, invariant) }
     }
-    if (eventful && (tally.runs >= maxRuns || ms >= maxMs || stop()))
-      return { kind: 'held', tally: tally.at(ms), eventful }
+    if (eventful && (tally.runs >= maxRuns || ms >= maxMs || stop())) {
+      const doubt = hunter.doubt()
+      return { kind: 'held', tally: tally.at(ms), eventful, ...(doubt !== undefined && { doubt }) }
+    }
     if (ms - toldMs < YIELD_MS && tally.runs % BATCH !== 0) continue
     toldMs = ms
     yield tally.at(ms)

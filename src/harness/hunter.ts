@@ -9,6 +9,7 @@ import type { InstantWorld } from '../worlds/world.ts'
 import { endedEarly, endedThere, Flood, mostEventsOf, PATIENCE, recordAtMost } from './flood.ts'
 import type { Tally } from './hunt-tally.ts'
 import { judge, violatedBy } from './judge.ts'
+import { DeterminismCheck } from './own/determinism.ts'
 import { needsMoreTime, withMoreTime } from './second-look.ts'
 import { Shrinker, type ShrinkerOptions } from './shrinker.ts'
 import { runTrialNow, standsStill, type Tried } from './trial.ts'
@@ -48,6 +49,7 @@ export interface Shrunk {
 
 export class Hunter {
   readonly #options: HunterOptions
+  readonly #determinism = new DeterminismCheck()
   #mostEventful = -1
 
   constructor(options: HunterOptions) {
@@ -58,6 +60,7 @@ export class Hunter {
   look(schedule: Schedule, tally: Tally): Hit | undefined {
     const tried = this.#fairly(schedule)
     tally.add(tried)
+    if (this.#options.platform !== reference) this.#determinism.saw(tried)
     this.#options.onTried?.(tried)
     const score = eventfulness(tried)
     if (score > this.#mostEventful) {
@@ -67,6 +70,11 @@ export class Hunter {
     if (tried.judgement.verdict === 'harness-fault') return { tried }
     const mayTell = tried.schedule === schedule && needsMoreTime(tried.judgement) // else it was too long as it is
     return this.#hit(tried) ?? (mayTell ? this.#hit(this.#fairly(withMoreTime(schedule))) : undefined)
+  }
+
+  /** Why what has held may not be trusted, if there is a reason. It plays some schedules again. */
+  doubt(): string | undefined {
+    return this.#determinism.warning((schedule) => this.play(schedule), this.#options.stop ?? (() => false))
   }
 
   /** The run; undecided, where it is a changed one that asks too much. */

@@ -2,7 +2,6 @@
 
 import { performance } from 'node:perf_hooks'
 import { inTurns } from '../cli/in-turns.ts'
-import { DeterminismCheck } from '../harness/own/determinism.ts'
 import { addOwnKinds } from '../harness/own/kinds.ts'
 import { checkedPieces } from '../harness/own/pieces.ts'
 import { mistakeIn } from '../harness/own/platform.ts'
@@ -14,7 +13,6 @@ import { type HuntTally, Tally } from '../harness/hunt-tally.ts'
 import { goalsMissed, onlyWaits } from '../harness/judge.ts'
 import { runTrialNow, type Tried } from '../harness/trial.ts'
 import type { Platform } from '../machine/platform.ts'
-import { reference } from '../machine/reference.ts'
 import type { Schedule } from '../schedule/schedule.ts'
 import { asPlain } from './drawing.ts'
 import type { Broken, neverJudged, reportOf } from './failure.ts'
@@ -128,19 +126,14 @@ async function huntInTime(platform: Platform, options: ToHoldOptions, at: string
   const { invariant, invariants = [], tuning, without = [] } = drawn
   const sought = invariant === undefined ? invariants : []
   const open = new OpenPromises(sought)
-  const determinism = platform === reference ? undefined : new DeterminismCheck()
-  const stop = (): boolean => passedMs() > SHRINKING * limitMs
   const outcome = await inTurns(
     hunt({
       ...(!tuning && { pace: 'quick' }), // a pace would replace the cluster's own times
       ...{ ...asPlain(drawn), world: guardedSim, platform, clock: passedMs, seed, maxRuns: runs },
       plainFirst: true,
-      onTried: (tried) => {
-        open.add(tried)
-        determinism?.saw(tried)
-      },
+      onTried: (tried) => open.add(tried),
       maxMs: HUNTING * (isEndless ? USUAL_MS : limitMs),
-      stop,
+      stop: () => passedMs() > SHRINKING * limitMs,
     }),
   )
   switch (outcome.kind) {
@@ -152,7 +145,7 @@ async function huntInTime(platform: Platform, options: ToHoldOptions, at: string
     case 'harness-fault':
       throw await failed(platform, { tried: outcome.tried, origin: { seed, run: outcome.run }, out }, at, time)
     case 'held': {
-      const { tally, eventful } = outcome
+      const { tally, eventful, doubt } = outcome
       const isOpen = invariant !== undefined && !tally.judged[invariant]
       const tried = isOpen ? time.neverJudged(eventful, invariant) : eventful
       // a short hunt may have drawn nothing but steps that came to nothing
@@ -162,7 +155,6 @@ async function huntInTime(platform: Platform, options: ToHoldOptions, at: string
       if (undecided) throw await failed(platform, { ...undecided, out }, at, time)
       const isDrawn = (kind: string): boolean => ![without].flat().some((each) => each === kind)
       warn([...tooFewRuns(tally, runs), ...untried(tally, { invariants: sought, faults, actions }, isDrawn)], at)
-      const doubt = determinism?.warning((schedule) => runTrialNow(guardedSim, schedule, platform, drawn), stop)
       if (doubt !== undefined) warn([doubt], at)
       return tally
     }

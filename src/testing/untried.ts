@@ -3,7 +3,7 @@
 
 import type { HuntTally } from '../harness/hunt-tally.ts'
 import { openBesideWaits } from '../harness/judge.ts'
-import { schedules, untriedKinds } from '../harness/own/untried.ts'
+import { hadNoCase, schedules, untriedKinds } from '../harness/own/untried.ts'
 import type { Tried } from '../harness/trial.ts'
 import type { Invariant } from '../invariants/invariant.ts'
 import type { OnOneSchedule } from './options.ts'
@@ -61,8 +61,5 @@ export function tooFewRuns({ runs }: HuntTally, asked: number): readonly string[
  */
 export function untried(tally: HuntTally, own: OnOneSchedule, isWanted: (kind: string) => boolean): readonly string[] {
   const promises = (own.invariants ?? []).filter(({ id }) => !tally.judged[id])
-  return [
-    ...promises.map(({ id }) => `${id} had no case in ${schedules(tally.runs)}: nothing says that it holds`),
-    ...untriedKinds(tally, own, isWanted),
-  ]
+  return [...promises.map(({ id }) => hadNoCase(id, tally.runs)), ...untriedKinds(tally, own, isWanted)]
 }

@@ -3,7 +3,7 @@
 import type { HuntOutcome } from '../../harness/hunt.ts'
 import type { Covered, HuntTally } from '../../harness/hunt-tally.ts'
 import type { OwnPromises } from '../../harness/judge.ts'
-import { untriedKinds } from '../../harness/own/untried.ts'
+import { hadNoCase, untriedKinds } from '../../harness/own/untried.ts'
 import { goals } from '../../invariants/goals.ts'
 import { invariants } from '../../invariants/index.ts'
 import { printableLine } from '../../reporting/printable.ts'
@@ -143,7 +143,7 @@ function printHeld(result: RunResult, tally: HuntTally, worded: Worded): void {
   )
   if (builtIn) print(`${paint.yellow('untried')}  ${listed(builtIn)}`)
   for (const says of [
-    ...own.map((id) => `${id} had no case: nothing says that it holds`),
+    ...own.map((id) => hadNoCase(id, tally.runs)),
     ...untriedKinds(tally, addedKinds(), (kind) => !isLeftOut(kind, result)),
     ...unknownInVain(tally),
   ])

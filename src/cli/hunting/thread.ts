@@ -16,7 +16,6 @@ import { type Hit, Hunter, type HunterOptions, type Shrunk, type Timed } from '.
 import { everyOne } from '../../harness/small-scope/clusters.ts'
 import type { OwnPromises } from '../../harness/judge.ts'
 import { Aiming } from '../../harness/own/aiming.ts'
-import { DeterminismCheck } from '../../harness/own/determinism.ts'
 import { unusedPieces } from '../../harness/own/unused-pieces.ts'
 import { causeOf } from '../../invariants/fingerprint.ts'
 import type { Schedule } from '../../schedule/schedule.ts'
@@ -120,11 +119,9 @@ async function work({ job, cells }: ThreadData): Promise<void> {
   const aiming = made ? undefined : new Aiming({ ...job, ...promises })
   /** Of the schedules that were given, the first in which a unit has not run. */
   let doubtful: Schedule | undefined
-  const determinism = path === undefined ? undefined : new DeterminismCheck()
   const onTried = (tried: Tried): void => {
     made?.saw(tried)
     aiming?.saw(tried)
-    determinism?.saw(tried)
     if (run <= (job.around?.length ?? 0) && whyIdle(tried) !== undefined) doubtful ??= tried.schedule
   }
   const options: HunterOptions = {
@@ -193,8 +190,7 @@ async function work({ job, cells }: ThreadData): Promise<void> {
   }
   const own = doubtful ? { ...doubtful, ...unitsBrought(doubtful), without: job.without } : job
   if (told.size === 0 && !shared.stopped) {
-    const play = (schedule: Schedule): Timed => hunter.play(schedule)
-    const [tried, doubt] = [idleTrial(own, play), determinism?.warning(play, () => shared.stopped)]
+    const [tried, doubt] = [idleTrial(own, (schedule) => hunter.play(schedule)), hunter.doubt()]
     if (tried) tell({ kind: 'idle', tried })
     if (doubt !== undefined) tell({ kind: 'doubt', doubt })
   }

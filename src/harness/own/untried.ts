@@ -1,9 +1,12 @@
-// Kinds of step of one's own of which runs say nothing. Tests and hunts tell of them in the same words.
+// Promises and kinds of step of one's own of which runs say nothing. Tests and hunts tell of them in the same words.
 
 import type { OwnKinds } from '../../schedule/own-kinds.ts'
 import type { HuntTally } from '../hunt-tally.ts'
 
 export const schedules = (count: number): string => `${count} schedule${count === 1 ? '' : 's'}`
+
+export const hadNoCase = (id: string, runs: number): string =>
+  `${id} had no case in ${schedules(runs)}: nothing says that it holds`
 
 /** @param isWanted whether steps of this kind were to be played */
 export function untriedKinds(

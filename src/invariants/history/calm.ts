@@ -36,17 +36,16 @@ export function isCalmButFor(view: View, step: number, out: TakenOut, from: numb
     ...(what === 'fleet' ? [] : [ofMember(machine)]),
     ...(what === 'machine' ? [machine, ofStandstill(machine)] : []),
   ]
-  const amiss = [...disturbances(view).around(until, from)]
-  return amiss.every((each) => own.includes(each.what ?? '')) && revokedBetween(view, from, until).length === 0
+  return isAllExcused(view, from, until, (each) => own.includes(each.what ?? ''))
 }
 
 /** Was nothing out of order between the two instants, but for voluntary reboots of these machines? */
 export const isCalmButForReboots = (view: View, machines: readonly MachineId[], from: number, until: number): boolean =>
   view.phases.has('storm') &&
-  [...disturbances(view).around(until, from)].every(
-    ({ what = '', isReboot }) => isReboot === true && machines.includes(what),
-  ) &&
-  revokedBetween(view, from, until).length === 0
+  isAllExcused(view, from, until, ({ what = '', isReboot }) => isReboot === true && machines.includes(what))
+
+const isAllExcused = (view: View, from: number, until: number, isExcused: (each: Disturbance) => boolean): boolean =>
+  [...disturbances(view).around(until, from)].every(isExcused) && revokedBetween(view, from, until).length === 0
 
 /** When the first disturbance began of those between two instants; the earlier instant, if that is before, or if it was calm. */
 export const disturbedSince = (view: View, from: number, until: number): number =>
