@@ -45,4 +45,9 @@ export const leaseRevoke: typeof plain.leaseRevoke = checked(plain.leaseRevoke, 
 export const leaseTimeToLive: typeof plain.leaseTimeToLive = checked(plain.leaseTimeToLive, { lease: TEXT, options })
 export const cancelWatch: typeof plain.cancelWatch = checked(plain.cancelWatch, { watch: NUMBER })
 export const requestProgress: typeof plain.requestProgress = checked(plain.requestProgress, { watch: NUMBER })
-export const prefixEnd: typeof plain.prefixEnd = checked(plain.prefixEnd, { prefix: TEXT })
+export const prefixEnd: typeof plain.prefixEnd = checked(
+  function prefixEnd(prefix: string) {
+    return plain.prefixEnd(prefix)
+  },
+  { prefix: TEXT },
+)
