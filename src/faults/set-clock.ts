@@ -21,7 +21,7 @@ export interface SetClock {
   readonly forMs: number
 }
 
-const LEAST_MS = 5_000
+export const LEAST_SKEW_MS = 5_000
 /** As far as a daylight-saving mistake goes, and far enough for a reboot window. */
 const HOURS_MS = 7_200_000
 const WEEK_MS = 7 * 24 * 3_600_000
@@ -29,7 +29,7 @@ const WEEK_MS = 7 * 24 * 3_600_000
 const YEARS_MS = 56 * 365 * 24 * 3_600_000
 
 /** Tried in place of a drawn one, the least first. */
-const PLAIN_MS = [LEAST_MS, 60_000, 3_600_000, 24 * 3_600_000]
+const PLAIN_MS = [LEAST_SKEW_MS, 60_000, 3_600_000, 24 * 3_600_000]
 
 /** Who has neither hours nor updates does not. */
 export const readsCalendar = (spec: MachineSpec): boolean => hasHours(spec) || spec.channel !== undefined
@@ -42,7 +42,7 @@ export const setClockFault: Fault<SetClock> = {
       machine: machineField,
       skewMs: z
         .int()
-        .refine((skewMs) => Math.abs(skewMs) >= LEAST_MS, `at least ${LEAST_MS} ms, ahead or behind`)
+        .refine((skewMs) => Math.abs(skewMs) >= LEAST_SKEW_MS, `at least ${LEAST_SKEW_MS} ms, ahead or behind`)
         .describe('How far ahead; below 0: behind'),
       forMs: forMsField,
     })
@@ -56,8 +56,8 @@ export const setClockFault: Fault<SetClock> = {
       skewMs: fc
         .tuple(
           fc.oneof(
-            { weight: 3, arbitrary: fc.integer({ min: LEAST_MS, max: 60_000 }) },
-            { weight: 2, arbitrary: fc.integer({ min: LEAST_MS, max: HOURS_MS }) },
+            { weight: 3, arbitrary: fc.integer({ min: LEAST_SKEW_MS, max: 60_000 }) },
+            { weight: 2, arbitrary: fc.integer({ min: LEAST_SKEW_MS, max: HOURS_MS }) },
             { weight: 2, arbitrary: fc.integer({ min: HOURS_MS, max: WEEK_MS }) },
             { weight: 1, arbitrary: fc.integer({ min: WEEK_MS, max: YEARS_MS }) },
           ),

@@ -3,7 +3,7 @@
 
 import type { OwnTrigger, Trigger } from '../history/triggers.ts'
 import { pickingBy } from './chance.ts'
-import { TROUBLES } from './own-troubles.ts'
+import { troubles } from './own-troubles.ts'
 import { type Schedule, type Step, stepProblems, stepSchema, type When } from './schedule.ts'
 import { withinFleetLock } from './within-fleetlock.ts'
 
@@ -33,12 +33,12 @@ export function atOwnEvents(
   const { topology, tuning } = schedule
   const pick = pickingBy(next)
   const scaleMs = Math.min(pick(SCALES_MS) ?? 0, isFixed ? Math.ceil(tuning.stormMs / 3) : Infinity)
-  const troubles = [pick(TROUBLES), pick(TROUBLES), pick(TROUBLES)] // a swarm: one kind can hide what another would show
+  const swarm = [1, 2, 3].map(() => pick(troubles())) // one kind can hide what another would show
   const hits = Array.from({ length: pick(HITS) ?? 1 }).flatMap(() => {
     const instant = instantAmong(seen, schedule, next)
     if (instant === undefined) return []
     const when = next(5) === 0 ? { at: next(scaleMs) } : instant.when // some events come only once something has gone wrong
-    return pick(troubles)?.({ ...instant, when, setting: schedule, forMs: scaleMs + next(scaleMs), next }) ?? []
+    return pick(swarm)?.({ ...instant, when, setting: schedule, forMs: scaleMs + next(scaleMs), next }) ?? []
   })
   const playable = hits.filter(
     (step) => stepSchema.safeParse(step).success && stepProblems(step, topology).length === 0,
