@@ -3,10 +3,10 @@ import type { Unit } from '../../fleet/unit.ts'
 import type { MachineId } from '../../history/event.ts'
 import { disturbedSince } from '../history/calm.ts'
 import { clock } from '../history/clock.ts'
-import { eventsOf } from '../history/kinds.ts'
 import type { View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
 import { areInConflict } from '../rules/units.ts'
+import { placementsOf } from './placements.ts'
 import { hasPlaceFor, isPlain, isToHavePlace } from './places.ts'
 import { registryDuring, registryOf, versionsDuring } from './registry-history.ts'
 
@@ -81,7 +81,7 @@ function calledOff(known: readonly Snapshot[], { jobs }: Snapshot, placed: Unit)
 
 /** Those that need no other unit on their machine: these have no choice. */
 function* placedIn(view: View): Generator<Placed> {
-  const placements = Map.groupBy(eventsOf(view, 'unit.placed'), ({ revision }) => revision)
+  const placements = Map.groupBy(placementsOf(view), ({ revision }) => revision)
   if (placements.size === 0) return
   const homes = new Map<string, MachineId>()
   const loads = new Map<MachineId, number>()

@@ -1,4 +1,4 @@
-import { jobKey } from '../../fleet/registry/keys.ts'
+import { jobKey, LEADER_KEY } from '../../fleet/registry/keys.ts'
 import { machineOf } from '../../machine/topology.ts'
 import { countWhere } from '../history/timeline.ts'
 import { each, type Invariant, violated } from '../invariant.ts'
@@ -29,7 +29,9 @@ export const oneLeader: Invariant = {
       return { says: `The engine of ${engine} ${did} ${unit} at ${clock(at)}, while ${led} led.`, at, events: [id] }
     })
     const wrong =
-      verdict.kind === 'holds' ? (ledThoughDisabled(view) ?? writtenUnled(view) ?? notWritten(view)) : undefined
+      verdict.kind === 'holds'
+        ? (ledThoughDisabled(view) ?? namedThoughDisabled(view) ?? writtenUnled(view) ?? notWritten(view))
+        : undefined
     return wrong ? violated(wrong) : verdict
   },
 }
@@ -40,10 +42,25 @@ function ledThoughDisabled(view: View): Violation | undefined {
   const led = eventsOf(view, 'engine.leads').find(
     (event) => machineOf(view.topology, toldBy(event))?.fleet?.engine === false,
   )
-  if (led === undefined) return undefined
-  const says = `${toldBy(led)} took the lead at ${clock(led.at)}, though its engine is disabled.`
-  return { says, at: led.at, events: [led.id] }
+  return led && tookLead(toldBy(led), led.at, led.id)
 }
+
+/** An engine need not tell that it leads. The leader's key names an id, which hosts may share: one with an engine is enough. */
+function namedThoughDisabled(view: View): Violation | undefined {
+  for (const { key, revision, at, id } of view.writes) {
+    const leader = key === LEADER_KEY ? registryAt(view, revision)?.leader?.machine : undefined
+    if (leader === undefined) continue
+    const hosts = view.topology.machines.filter((host) => fleetIdOf(view, host.id) === leader)
+    if (hosts.length > 0 && hosts.every(({ fleet }) => fleet?.engine === false)) return tookLead(leader, at, id)
+  }
+  return undefined
+}
+
+const tookLead = (machine: string, at: number, event: string): Violation => ({
+  says: `${machine} took the lead at ${clock(at)}, though its engine is disabled.`,
+  at,
+  events: [event],
+})
 
 /** An engine that takes a refused write for done goes on from a placement that the store does not have. */
 function notWritten(view: View): Violation | undefined {

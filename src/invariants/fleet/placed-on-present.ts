@@ -1,11 +1,10 @@
 import { jobKey, presenceKey } from '../../fleet/registry/keys.ts'
-import type { EventOf } from '../../history/event.ts'
 import { clock } from '../history/clock.ts'
-import { eventsOf } from '../history/kinds.ts'
 import { memoised } from '../history/memo.ts'
 import { countWhere } from '../history/timeline.ts'
 import type { View, Write } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
+import { type Placement, placementsOf } from './placements.ts'
 
 /**
  * A machine whose session has ended is lost: its units may still run, and it gets no others. An engine hears of that a little later; but it
@@ -18,7 +17,7 @@ export const placedOnPresent: Invariant = {
   nature: 'safety',
   cases: 'placement',
   judge: (view) =>
-    each(eventsOf(view, 'unit.placed'), (placed) => {
+    each(placementsOf(view), (placed) => {
       if (wasPresent(view, placed)) return undefined
       const { unit, machine, at, id } = placed
       return { says: `${unit} was given to ${machine} at ${clock(at)}, whose session had ended.`, at, events: [id] }
@@ -26,7 +25,7 @@ export const placedOnPresent: Invariant = {
 }
 
 /** Whether the machine had a session at any moment between the writing of the unit's file and its placement. */
-function wasPresent(view: View, { unit, machine, revision }: EventOf<'unit.placed'>): boolean {
+function wasPresent(view: View, { unit, machine, revision }: Placement): boolean {
   const heard = lastWrite(view, jobKey(unit, 'object'), revision)?.revision ?? 0
   const session = lastWrite(view, presenceKey(machine), revision)
   return session?.kind === 'store.put' || (session?.revision ?? 0) > heard

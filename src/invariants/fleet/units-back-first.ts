@@ -23,6 +23,7 @@ import {
   timelinesOf,
   upsOn,
 } from './by-subject.ts'
+import { placementsOf } from './placements.ts'
 import { copiesAt } from './copies.ts'
 import { hasPlaceFor, isPlain, isToHavePlace } from './places.ts'
 import { fleetIdOf, registryAsOf, registryDuring, sharesId } from './registry-history.ts'
@@ -88,7 +89,7 @@ function notStartedIn(view: View, { good, began, tried, begun }: Boot): Missing 
   const id = fleetIdOf(view, good.machine)
   const jobs = registryAsOf(view, began)?.jobs
   if (id === undefined || jobs === undefined || sharesId(view, good.machine)) return undefined
-  for (const { unit: name } of placedOn(view, id).between(0, good.at)) {
+  for (const { unit: name } of placedOn(view).get(id) ?? []) {
     const unit = toRunOn(id, jobs.get(name))
     if (!unit || tried.has(name)) continue
     if (begun.get(name) === true && tiesOf(unit).follows.length > 0) continue // it was stopped with the one that it follows
@@ -189,7 +190,7 @@ const answersOn = timelinesOf('unit.answers', placeByFleetId)
 const taskFailedOn = timelinesOf('unit.task-failed', placeOf)
 
 /** By the machine's id in the registry. */
-const placedOn = timelinesOf('unit.placed', ({ machine }) => machine)
+const placedOn = memoised((view) => Map.groupBy(placementsOf(view), ({ machine }) => machine))
 
 /** Of one with a condition nobody can say that it is. */
 function toRunOn(id: MachineId, job: Job | undefined): Unit | undefined {
