@@ -1,9 +1,9 @@
 // The goals of updates. Each is a pure function of a history.
 
 import type { Event, EventOf, MachineId } from '../../history/event.ts'
-import { GOES_ON } from '../../updates/omaha/codes.ts'
 import { type Catalogue, CHANNEL_ORDER, channelOf, packageOf } from '../../updates/rollout/catalogue.ts'
 import { configurationsOf } from '../history/configurations.ts'
+import { beginsUpdate } from './begins-update.ts'
 import { failuresOf } from './failures.ts'
 import { untriedUntil } from './fallbacks-honest.ts'
 import type { Goal } from '../goal.ts'
@@ -94,7 +94,7 @@ export const updateGoals: readonly Goal[] = [
       if (!hasSlots(view)) return undefined
       const atIt = new Set<MachineId>()
       for (const event of eventsAmong(view, ...OFFERS_AND_ENDS, 'machine.off')) {
-        if (isOffer(event)) atIt.add(event.machine)
+        if (beginsUpdate(event)) atIt.add(event.machine)
         else if (isEnd(event)) atIt.delete(event.machine)
         else if (event.kind === 'machine.off') {
           if (event.why === 'power-cut' && atIt.has(event.machine)) return event
@@ -108,10 +108,6 @@ export const updateGoals: readonly Goal[] = [
 
 const OFFERS_AND_ENDS = ['update.checked', 'update.installed', 'update.failed', 'update.refused'] as const
 
-/** One that the machine takes: of any other it says why not. */
-const isOffer = (event: Event): event is EventOf<'update.checked'> =>
-  event.kind === 'update.checked' && event.result === 'update' && (event.why === undefined || event.why === GOES_ON)
-
 type End = EventOf<'update.installed'> | EventOf<'update.failed'> | EventOf<'update.refused'>
 const isEnd = (event: Event): event is End =>
   event.kind === 'update.installed' || event.kind === 'update.failed' || event.kind === 'update.refused'
@@ -121,7 +117,7 @@ function resumed(view: View): Event | undefined {
   if (!hasSlots(view)) return undefined
   const offers = new Map<MachineId, { readonly version: string | undefined; readonly times: number }>()
   for (const event of eventsAmong(view, ...OFFERS_AND_ENDS, 'slot.written')) {
-    if (isOffer(event)) {
+    if (beginsUpdate(event)) {
       const { machine, version } = event
       const before = offers.get(machine)
       offers.set(machine, { version, times: before && before.version === version ? before.times + 1 : 1 })

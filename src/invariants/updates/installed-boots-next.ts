@@ -4,6 +4,7 @@ import { hasSlots } from '../history/kinds.ts'
 import { clock } from '../history/clock.ts'
 import { type MachineEvent, traceOf } from '../history/traces.ts'
 import type { Violation } from '../verdict.ts'
+import { beginsUpdate } from './begins-update.ts'
 
 type Installed = EventOf<'update.installed'>
 
@@ -28,8 +29,9 @@ export const installedBootsNext: Invariant = {
       let loading = false
       let booted: EventOf<'boot.slot'> | undefined
       const trace = traceOf(view, id)
-      const gone = overwrittenIn(trace)
+      const gone = overwrittenIn(trace) ?? awaitedThoughGone(trace)
       if (gone) return violated(gone)
+      const replacing = replacingIn(trace)
       for (const event of trace) {
         if (booted && waitsForReboot(event) === booted.version) {
           const says = `${id} said at ${clock(event.at)} that ${booted.version} waits for the reboot, which it has run since ${clock(booted.at)}.`
@@ -43,7 +45,7 @@ export const installedBootsNext: Invariant = {
         if (event.kind === 'update.installed') [installed, isReplaced] = [event, false]
         else if (event.kind === 'slot.writing') installed = undefined
         else if (event.kind === 'machine.on' && event.disk === 'new') installed = undefined
-        else if (event.kind === 'update.status' && event.status === 'UPDATE_STATUS_FINALIZING') isReplaced = true
+        else if (replacing.has(event)) isReplaced = true
         else if (event.kind === 'boot.started') loading = true
         else if (event.kind === 'machine.off') {
           if (loading && event.why === 'power-cut') installed = undefined
@@ -56,6 +58,31 @@ export const installedBootsNext: Invariant = {
     }
     return held(judged)
   },
+}
+
+/**
+ * The events after which an update may take the slot out of the boot order: its payload has come whole. Of an engine that never says
+ * so only the offer is known, which it has begun and not refused.
+ */
+function replacingIn(trace: readonly MachineEvent[]): ReadonlySet<MachineEvent> {
+  const whole = trace.filter((event) => event.kind === 'update.status' && event.status === 'UPDATE_STATUS_FINALIZING')
+  if (whole.length > 0) return new Set(whole)
+  const told = trace.filter(({ kind }) => kind === 'update.checked' || kind === 'update.refused')
+  return new Set(told.filter((event, index) => beginsUpdate(event) && told[index + 1]?.kind !== 'update.refused'))
+}
+
+/** The machine shows that a release waits for the reboot, and has begun to write another one over it. */
+function awaitedThoughGone(trace: readonly MachineEvent[]): Violation | undefined {
+  let writing: EventOf<'slot.writing'> | undefined
+  for (const event of trace) {
+    if (event.kind === 'slot.writing') writing = event
+    else if (event.kind === 'update.installed') writing = undefined
+    const version = waitsForReboot(event)
+    if (writing === undefined || version === null || version === writing.version) continue
+    const says = `${event.machine} said at ${clock(event.at)} that ${version} waits for the reboot, though it had begun to write ${writing.version} into slot ${writing.slot} at ${clock(writing.at)}.`
+    return { says, at: event.at, events: [writing.id, event.id] }
+  }
+  return undefined
 }
 
 /** The machine calls a release installed whose slot it has written anew since: it is going to boot another one than it says. */
