@@ -51,7 +51,9 @@ export function registerEvent(known: Instance, event: InstanceEvent): Registered
   const { type, result, previousVersion, nextVersion, at } = event
   const rolledBack = !event.needsNoReboot && ((event.errorCode ?? 0) & CODE_MASK) === ROLLED_BACK
   const isOfGrant = nextVersion === undefined || nextVersion === known.lastUpdateVersion
-  const instance = rolledBack && !isOfGrant && isVersion(nextVersion) ? { ...known, fellBackFrom: nextVersion } : known
+  // A machine may tell of a fallback again and again, and only another instance is stored.
+  const isNews = rolledBack && !isOfGrant && isVersion(nextVersion) && nextVersion !== known.fellBackFrom
+  const instance = isNews ? { ...known, fellBackFrom: nextVersion } : known
   const pair = `${type}:${result}`
   if (pair === '3:2' && previousVersion === NEVER_UPDATED && !event.needsNoReboot) {
     return ignored(

@@ -41,6 +41,16 @@ describe('a rollout', () => {
     expect(bench.recorded('rollout.granted')).toBe(4)
   })
 
+  test('stores nothing of a report that it has heard before', () => {
+    const bench = rollout(1)
+    const events = [{ type: 3, result: 0, errorCode: 44, nextVersion: '1.5.0' }]
+    bench.ask('m0')
+    bench.ask('m0', '1.0.0', { events })
+    const { revision } = bench.store.mvcc
+    bench.ask('m0', '1.0.0', { events })
+    expect(bench.store.mvcc.revision).toBe(revision)
+  })
+
   test('stops when the first machine fails and the policy says so', () => {
     const bench = new UpdateBench()
     bench.offer(1, { disableUpdatesOnFailedRollout: true })
