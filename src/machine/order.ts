@@ -1,10 +1,9 @@
 // Machines that come after others: they reboot into a release only once those run it. What each of the others runs is in the store,
 // where the update server keeps it, and a machine says so only once its boot was good.
 
-import type { SlotName } from '../history/event.ts'
 import type { Program } from '../runtime/operation.ts'
 import { prefixEnd, range } from '../store/contract.ts'
-import { EngineMemory } from '../updates/engine/memory.ts'
+import { waitingRelease } from '../updates/engine/waiting-release.ts'
 import type { Instance } from '../updates/rollout/instance.ts'
 import { decodeInstance, InstanceCorrupt } from '../updates/server/instance-codec.ts'
 import { INSTANCES_PREFIX } from '../updates/server/keys.ts'
@@ -13,10 +12,10 @@ import type { MachineContext } from './platform.ts'
 
 /** Whether all that come first have run the release that the machine would boot. False also where the store does not say. */
 export function* isItsTurn({ spec: { after = [] }, os }: Pick<MachineContext, 'spec' | 'os'>): Program<boolean> {
-  if (os === undefined || (yield* waitingRelease(os.slot)) === undefined) return true // it reboots for another reason
+  if (os === undefined || (yield* waitingRelease(os)) === undefined) return true // it reboots for another reason
   const read = yield* range({ key: INSTANCES_PREFIX, rangeEnd: prefixEnd(INSTANCES_PREFIX) })
   if (read.kind !== 'ok') return false
-  const next = yield* waitingRelease(os.slot) // a newer one may have been installed while the store answered
+  const next = yield* waitingRelease(os) // a newer one may have been installed while the store answered
   if (next === undefined) return true
   // One that has changed its channel is in the store twice, and word that is held up may come to either. Any will do: none has a
   // release that the machine did not run.
@@ -27,12 +26,6 @@ export function* isItsTurn({ spec: { after = [] }, os }: Pick<MachineContext, 's
     }),
   )
   return after.every((first) => haveRun.has(first))
-}
-
-/** What is installed and has not been booted, as the engine's file has it: also while that is replaced by something newer. */
-function* waitingRelease(running: SlotName): Program<string | undefined> {
-  const { installed } = (yield* EngineMemory.open()).prefs
-  return installed === null || installed.slot === running ? undefined : installed.version
 }
 
 function readable(key: string, value: string): Instance | undefined {
