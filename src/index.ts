@@ -9,7 +9,9 @@ export type { FleetParts } from './fleet/daemon.ts'
 export { ENGINE_RULES as FLEET_ENGINE_RULES, type EngineRules as FleetEngineRules } from './fleet/engine/rules.ts'
 export type { FleetPieces } from './fleet/fleetd.ts'
 export type { Decision as Placement } from './fleet/placement/decision.ts'
+export * as registry from './fleet/registry/checked-keys.ts'
 export type { Snapshot } from './fleet/snapshot.ts'
+export { matchesGlob } from './fleet/x-fleet/glob.ts'
 export { type OwnPromises, violatedBy } from './harness/judge.ts'
 export type { HuntOutcome } from './harness/hunt.ts'
 export type { HuntTally } from './harness/hunt-tally.ts'
@@ -37,7 +39,16 @@ export {
 export { fleetEngine, openUpdateService, updateEngine } from './harness/own/rules.ts'
 export { parseSchedule } from './harness/own/schedules.ts'
 export type { Tried } from './harness/trial.ts'
-export type { Event, EventOf, Fact, LockFact, MachineFact, RolloutFact, UpdateFact } from './history/event.ts'
+export type {
+  Event,
+  EventOf,
+  Fact,
+  FleetFact,
+  LockFact,
+  MachineFact,
+  RolloutFact,
+  UpdateFact,
+} from './history/event.ts'
 export { formatHistory, type History, HistoryInvalid, parseHistory } from './history/codec.ts'
 export { type OwnEvent, ownEvents, record } from './history/own-events.ts'
 export { invariants } from './invariants/index.ts'
@@ -90,15 +101,20 @@ export {
   txn,
   watch,
 } from './store/checked-calls.ts'
-export type { KeyValue, WatchMessage } from './store/contract.ts'
+export type { Compare, KeyValue, Txn, WatchMessage } from './store/contract.ts'
 export { type NextBoot, nextBoot, type SlotTable } from './updates/boot/slots.ts'
+export * as disk from './updates/engine/checked-disk.ts'
+export * as omaha from './updates/engine/checked-omaha.ts'
 export type { EngineHandle, EngineHandle as EngineDesk } from './updates/engine/handle.ts'
 export { ENGINE_RULES, type EngineConfig, type EngineRules } from './updates/engine/engine.ts'
 export type { PayloadVerdict } from './updates/engine/payload-verdict.ts'
+export type { Offer } from './updates/omaha/accept.ts'
+export type { RequestEvent as OmahaEvent } from './updates/omaha/messages.ts'
 export type { Decision, Question } from './updates/rollout/decision.ts'
 export type { OmahaServiceConfig } from './updates/server/omaha-service.ts'
 export { SERVER_RULES, type ServerRules } from './updates/server/rules.ts'
 export type { UpdateService } from './updates/server/service.ts'
+export { isNewer } from './updates/version.ts'
 export type { DockerWorldOptions } from './worlds/docker/docker-world.ts'
 export { dockerWorld } from './worlds/docker/on-demand.ts'
 export {

@@ -13,9 +13,10 @@ import { putOnTop, takeOut } from './boot-order.ts'
 import type { Chosen } from './check.ts'
 import { type Failure, failure } from './failure.ts'
 import { countBad, DISK_FULL, download } from './payload.ts'
-import { discardPayloads, measurePayload, unpackPayload } from './ports.ts'
+import { discardPayloads, measurePayload } from './ports.ts'
 import { downloadFinished, downloadStarted, failedWith, installedEvents } from './reports.ts'
 import type { EngineRun } from './run.ts'
+import { writeSlot } from './write-slot.ts'
 
 /** Installs an update. The engine is at rest afterwards, whatever came of it. */
 export function* installUpdate(run: EngineRun, chosen: Chosen): Program<void> {
@@ -63,15 +64,13 @@ function* written(run: EngineRun, { version, sha256 }: Offer): Program<Failure |
   if (inOrder !== undefined) return failure(ERROR_CODE.postinstall, inOrder)
   const lost = (code: number, why: string): Failure => failure(code, why, { slotLost: true })
   const slot = rules.target(os.slot)
-  yield* record<UpdateFact>({ kind: 'slot.writing', machine, slot, version })
-  const unpacked = yield* unpackPayload(sha256, slot)
+  const unpacked = yield* writeSlot(machine, slot, { version, sha256 })
   if (unpacked.kind !== 'ok') {
     // It may be no archive at all, and a full disk needs the room: it is downloaded again, after its wait.
     yield* discardPayloads()
     return lost(ERROR_CODE.postinstall, unpacked.reason)
   }
   const { payload } = unpacked.value
-  yield* record<UpdateFact>({ kind: 'slot.written', machine, slot, version, payload: payload ?? sha256 })
   const installed = { version, slot, payload, from: os.version, boot: config.boot }
   if (!(yield* memory.change({ installed, underWay: null }))) return lost(ERROR_CODE.downloadWrite, DISK_FULL)
   const notOnTop = yield* putOnTop(slot, bootTries)

@@ -26,7 +26,7 @@ export class Reporter {
 
   /** Reports the progress of an update. A lost report is not repeated: by then it would be out of date. */
   *progress(events: readonly RequestEvent[]): Program<void> {
-    yield* this.#send(events)
+    yield* sendReports(this.#config, events)
   }
 
   /** Reports what the server must learn, now or later. The reports are stored together with `fields`, in one write. */
@@ -42,23 +42,24 @@ export class Reporter {
   *deliver(): Program<Delivery> {
     const { reports } = this.#memory.prefs
     if (reports.length === 0) return HEARD
-    const delivery = yield* this.#send(reports)
+    const delivery = yield* sendReports(this.#config, reports)
     if (delivery.kind === 'heard') yield* this.#memory.change({ reports: [] })
     return delivery
   }
+}
 
-  *#send(events: readonly RequestEvent[]): Program<Delivery> {
-    const { appId, server, channel, callTimeoutMs } = this.#config
-    if (channel === null) return { kind: 'unheard', why: 'the machine has no update server' }
-    const answer = yield* askServer(server, reportMessage(this.#config, channel, events), callTimeoutMs)
-    if (answer.kind !== 'ok') return { kind: 'unheard', why: answer.reason }
-    const { status, response } = answer.value
-    if (status >= 500) return { kind: 'unheard', why: `HTTP status ${status}`, status }
-    // A server that cannot reach its store acknowledges events all the same, but its app's status tells.
-    const app = response?.apps.find((each) => each.appId === appId)
-    if (app !== undefined && denialKind(app.status) === 'server') return { kind: 'unheard', why: app.status, status }
-    return HEARD
-  }
+/** Sends events once. */
+export function* sendReports(config: EngineConfig, events: readonly RequestEvent[]): Program<Delivery> {
+  const { appId, server, channel, callTimeoutMs } = config
+  if (channel === null) return { kind: 'unheard', why: 'the machine has no update server' }
+  const answer = yield* askServer(server, reportMessage(config, channel, events), callTimeoutMs)
+  if (answer.kind !== 'ok') return { kind: 'unheard', why: answer.reason }
+  const { status, response } = answer.value
+  if (status >= 500) return { kind: 'unheard', why: `HTTP status ${status}`, status }
+  // A server that cannot reach its store acknowledges events all the same, but its app's status tells.
+  const app = response?.apps.find((each) => each.appId === appId)
+  if (app !== undefined && denialKind(app.status) === 'server') return { kind: 'unheard', why: app.status, status }
+  return HEARD
 }
 
 const HEARD: Delivery = { kind: 'heard' }
