@@ -89,10 +89,12 @@ class Engine {
   }
 
   /** After the lifetime of a session a lost machine has killed its units, and others may have its claims. False: a call went wrong. */
-  *giveUp(term: number, machine: string, { claims, revision }: Snapshot): Program<boolean> {
+  *giveUp(term: number, machine: string, { claims }: Snapshot): Program<boolean> {
     const last = lastPresenceKey(machine)
-    const read = yield* range({ key: last, revision })
-    if (read.kind !== 'ok') return false
+    const read = yield* range({ key: last })
+    const session = yield* range({ key: presenceKey(machine) })
+    if (read.kind !== 'ok' || session.kind !== 'ok') return false
+    if (session.value.kvs.length > 0) return true
     const [said, at] = [read.value.kvs[0]?.modRevision ?? 0, yield* now()]
     if (this.lost.get(machine)?.said !== said) this.lost.set(machine, { since: at, said })
     if (at < this.lost.get(machine)!.since + 1000 * this.parts.config.tuning.ttlSeconds) return true

@@ -61,12 +61,7 @@ class Engine {
     if (channel === null) return yield* sleep(Infinity)
     for (let waitMs = initialMs; ; waitMs = periodicMs) {
       yield* receive(this.handle.checks, waitMs - fuzzMs / 2 + (yield* random(fuzzMs + 1)))
-      const offer = yield* this.check(channel)
-      if (offer === undefined) continue
-      const failed = (yield* this.download(offer)) ?? (yield* this.install(offer))
-      this.news = []
-      if (failed) yield* this.giveUp(offer, failed)
-      yield* this.report(channel)
+      yield* this.check(channel)
     }
   }
 
@@ -86,8 +81,7 @@ class Engine {
     yield* this.save()
   }
 
-  /** Returns the offer that is to be installed. */
-  *check(track: string): Program<Offer | undefined> {
+  *check(track: string): Program<void> {
     const checked = { kind: 'update.checked', machine: this.config.machine, track }
     const asked = (yield* this.report(track)) ? yield* omaha.check(this.config) : undefined
     const answer = asked?.kind === 'ok' ? asked.value : undefined
@@ -100,10 +94,16 @@ class Engine {
       const { version } = answer
       const why = this.whyNot(answer, yield* now())
       yield* record({ ...checked, result: 'update', version, why })
-      if (why === undefined) return answer
+      if (why === undefined) return yield* this.update(answer, track)
       this.news = this.kept.bad.includes(version) ? [omaha.failedWith(rollback, version)] : []
     }
-    return undefined
+  }
+
+  *update(offer: Offer, channel: string): Program<void> {
+    const failed = (yield* this.download(offer)) ?? (yield* this.install(offer))
+    this.news = []
+    if (failed) yield* this.giveUp(offer, failed)
+    yield* this.report(channel)
   }
 
   whyNot({ version, sha256 }: Offer, at: number): string | undefined {
