@@ -96,7 +96,7 @@ async function build(
   add('hunt', 'draw schedules, run them in the simulation, and show each bug that they bring to light')
     .addOption(compose())
     .addOption(workload())
-    .option('--lasts <duration>', 'with --compose: how long the workload runs each time (default: 15s)')
+    .option('--lasts <duration>', 'with --compose: how long the workload runs each time (default: 15s, some 45s)')
     .addOption(seed())
     .option('--runs <number>', 'stop after so many schedules (default: 1000000)', some)
     .option('--seconds <number>', 'stop after so long (default: 10)', positive)

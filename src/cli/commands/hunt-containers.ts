@@ -23,6 +23,8 @@ export interface HuntContainersOptions extends ContainerFlags {
 }
 
 const USUAL_SECONDS = 300
+/** Has room for a fault that outlasts a time-out of half a minute. */
+const LONG_RUN_MS = 45_000
 const MOST_RUNS = 1_000_000
 
 export async function huntContainersCommand(
@@ -50,6 +52,7 @@ export async function huntContainersCommand(
       await using services = await openServices(project, tried, { say: (text) => line.say(text), signal })
       return await huntContainers({
         ...{ start: services.start, clock: liveClock, signal, seed, lastsMs },
+        ...(options.lasts === undefined && { longMs: LONG_RUN_MS }),
         spared: [placeOf(tried.workload).service ?? []].flat(),
         budgetMs: (options.seconds ?? USUAL_SECONDS) * 1000,
         maxRuns: options.runs ?? MOST_RUNS,

@@ -1,9 +1,10 @@
 // Draws what happens to given services: few kinds of faults at a time, and most of them in a relation to the one before, since
-// that is where programs have their mistakes: right after it, while it lasts, or the same again.
+// that is where programs have their mistakes: right after it, while it lasts, the same again, or the same to another one.
 
 import fc from 'fast-check'
 import type { ContainerFault } from '../contract.ts'
 import { endOf, type FaultSchedule, type FaultStep, inOrder, servicesOf } from './schedule.ts'
+import { RECOVERS_MS } from './situations.ts'
 
 type Kind = ContainerFault['do']
 
@@ -23,24 +24,29 @@ export interface DrawOptions {
 /** Instants and lengths are drawn in tenths of a second: a reader has to say them. */
 const TENTH = 100
 const SHORTEST_MS = 500
+/** Faults keep to this part of a run: what a service does wrong when it is back shows only while commands still run. */
+const STORMY = 0.87
+const VOLLEY = 6
 
 export function faultScheduleArbitrary(options: DrawOptions): fc.Arbitrary<FaultSchedule> {
   const { services, lastsMs, maxSteps = 5 } = options
-  const possible = (options.kinds ?? DRAWN).filter((kind) => kind !== 'cut' || services.length > 1)
+  const possible = options.kinds ?? DRAWN
   const none = { seatrial: 'container-schedule', version: 1, lastsMs, steps: [] } as const
   const seed = fc.nat({ max: 9_999 })
   if (possible.length === 0 || services.length === 0) return seed.map((drawn) => ({ ...none, seed: drawn }))
-  const steps = fc
+  const mixed = fc
     .subarray([...possible], { minLength: 1, maxLength: Math.min(3, possible.length) })
     .chain((kinds) => fc.array(linkArbitrary(kinds, options), { minLength: 1, maxLength: maxSteps }))
-    .map((links) => chained(links, lastsMs))
+  const steps = fc
+    .oneof({ arbitrary: mixed, weight: 6 }, { arbitrary: volleyArbitrary(possible, options), weight: 1 })
+    .map((links) => chained(links, lastsMs * STORMY))
   return fc.record({ seed, steps }).map((drawn) => ({ ...none, ...drawn }))
 }
 
 /** A fault, and when it begins: seen from the one before, or from the beginning. */
 interface Link {
   readonly fault: ContainerFault
-  readonly relation: 'after' | 'during' | 'again' | 'apart'
+  readonly relation: 'after' | 'during' | 'again' | 'together' | 'apart'
   /** From 0 to 1: where between the earliest and the latest instant that the relation allows. */
   readonly where: number
 }
@@ -48,18 +54,30 @@ interface Link {
 const linkArbitrary = (kinds: readonly Kind[], options: DrawOptions): fc.Arbitrary<Link> =>
   fc.record({
     fault: fc.constantFrom(...kinds).chain((kind) => faultArbitrary(kind, options)),
-    relation: fc.constantFrom('after', 'after', 'during', 'during', 'again', 'apart'),
+    relation: fc.constantFrom('after', 'after', 'during', 'during', 'again', 'together', 'apart'),
     where: fc.integer({ min: 0, max: 100 }).map((percent) => percent / 100),
   })
 
-function chained(links: readonly Link[], lastsMs: number): readonly FaultStep[] {
+/** One short fault again and again: a mistake that is open for a moment of each request is only hit by many. */
+const volleyArbitrary = (kinds: readonly Kind[], options: DrawOptions): fc.Arbitrary<readonly Link[]> =>
+  fc.array(linkArbitrary(kinds, options), { minLength: VOLLEY, maxLength: VOLLEY }).map((links) =>
+    // a program that does not heed its signal makes each `restart` take ten seconds
+    links.slice(0, links[0]?.fault.do === 'restart' ? 2 : VOLLEY).map(({ fault, where }, index) => ({
+      fault: { ...fault, forMs: SHORTEST_MS },
+      relation: 'again',
+      // the first comes early, and the others leave time to get back to work
+      where: index === 0 ? where / 5 : 1 - where / 5,
+    })),
+  )
+
+function chained(links: readonly Link[], untilMs: number): readonly FaultStep[] {
   const steps: FaultStep[] = []
-  for (const { fault: drawn, relation, where } of links) {
+  for (const link of links) {
     const before = steps.at(-1)
-    const fault = before && relation === 'again' ? { ...before.fault, forMs: drawn.forMs } : drawn
-    const [from, to] = between(before, relation, lastsMs)
-    const atMs = tenths(from + where * (to - from))
-    const room = lastsMs - atMs
+    const fault = faultOf(link, before?.fault)
+    const [from, to] = between(before, link, untilMs)
+    const atMs = tenths(from + link.where * (to - from))
+    const room = untilMs - atMs
     if (room < SHORTEST_MS) continue
     const step = { atMs, fault: { ...fault, forMs: Math.min(fault.forMs, tenths(room)) } }
     if (!steps.some((other) => clash(step, other))) steps.push(step)
@@ -67,14 +85,19 @@ function chained(links: readonly Link[], lastsMs: number): readonly FaultStep[] 
   return inOrder(steps)
 }
 
-function between(
-  before: FaultStep | undefined,
-  relation: Link['relation'],
-  lastsMs: number,
-): readonly [number, number] {
-  if (before === undefined || relation === 'apart') return [0, lastsMs * 0.7]
+function faultOf({ fault, relation }: Link, before: ContainerFault | undefined): ContainerFault {
+  const { service, forMs } = fault
+  if (before && relation === 'again') return { ...before, forMs }
+  return before && relation === 'together' && !servicesOf(before).includes(service)
+    ? { ...before, service, forMs }
+    : fault
+}
+
+function between(before: FaultStep | undefined, { relation, fault }: Link, untilMs: number): readonly [number, number] {
+  if (before === undefined || relation === 'apart') return [0, Math.max(0, untilMs - fault.forMs)]
+  if (relation === 'together') return [before.atMs, before.atMs]
   const end = endOf(before)
-  return relation === 'during' ? [before.atMs, end] : [end, end + 1_500]
+  return relation === 'during' ? [before.atMs, end] : [end, end + RECOVERS_MS]
 }
 
 const tenths = (ms: number): number => Math.floor(ms / TENTH) * TENTH
@@ -106,10 +129,8 @@ function faultArbitrary(kind: Kind, { services, lastsMs }: DrawOptions): fc.Arbi
         .chain((cut) => {
           const peers = services.filter((name) => name !== cut.service)
           const whole = cut.direction === 'both' ? withoutDirection(cut) : cut
-          // Of two services, one has no others than its peer.
-          return fc
-            .constantFrom(...peers, ...(peers.length > 1 ? [undefined] : []))
-            .map((peer) => (peer === undefined ? whole : { ...whole, peer }))
+          // all others are its clients too, so even the only service has some
+          return fc.constantFrom(undefined, ...peers).map((peer) => (peer === undefined ? whole : { ...whole, peer }))
         })
     case 'lose-packets':
       return fc.record({ do: fc.constant(kind), ...common, share: fc.constantFrom(0.1, 0.3, 0.5, 0.8) })
@@ -124,11 +145,12 @@ function faultArbitrary(kind: Kind, { services, lastsMs }: DrawOptions): fc.Arbi
 
 const withoutDirection = <T extends { readonly direction?: unknown }>({ direction: _, ...rest }: T) => rest
 
-/** Now shorter than what people choose for a time-out, now longer. */
+/** Now shorter than what people choose for a time-out, now longer, now as long as a run allows. */
 const lengthArbitrary = (lastsMs: number): fc.Arbitrary<number> => {
   const inTenths = (from: number, to: number) =>
     fc.integer({ min: Math.ceil(from / TENTH), max: Math.max(Math.ceil(from / TENTH), Math.floor(to / TENTH)) })
   const short = inTenths(SHORTEST_MS, Math.min(3_000, lastsMs))
   const long = inTenths(Math.min(2_000, lastsMs), lastsMs * 0.7)
-  return fc.oneof(short, long).map((length) => length * TENTH)
+  const longest = inTenths(lastsMs * 0.74, lastsMs * 0.8)
+  return fc.oneof(short, short, long, long, longest).map((length) => length * TENTH)
 }

@@ -39,9 +39,10 @@ test('schedules have faults that overlap, that follow one another, and that hit 
   expect(having((one, other) => one.fault.do === other.fault.do)).toBeGreaterThan(50)
 })
 
-test('one service has nobody to be cut from', () => {
+test('the only service is cut from its clients', () => {
   const drawn = fc.sample(faultScheduleArbitrary({ services: ['a'], lastsMs: 9_000 }), { seed: 1, numRuns: 200 })
-  expect(drawn.flatMap(({ steps }) => steps).filter(({ fault }) => fault.do === 'cut')).toEqual([])
+  const peers = drawn.flatMap(({ steps }) => steps).flatMap(({ fault }) => (fault.do === 'cut' ? [fault.peer] : []))
+  expect(new Set(peers)).toEqual(new Set([undefined]))
 })
 
 test('what people write in their own way is the same schedule', () => {

@@ -31,6 +31,8 @@ export interface TrialOptions {
   /** Gives the trial up. */
   readonly signal: AbortSignal
   readonly onEvent?: ((event: TrialEvent) => void) | undefined
+  /** Told of the workload's executables, those of all its templates. */
+  readonly onListed?: (executables: readonly string[]) => void
   /** The run that this one plays again. */
   readonly earlier?: EarlierRun | undefined
 }
@@ -67,7 +69,7 @@ export async function runTrial(schedule: FaultSchedule, options: TrialOptions): 
     const restarts = new Restarts()
     const countRestarts = (service: string) => restarts.take(subject, service)
     const world = { clock: sinceNow(options.clock), signal, tell, countRestarts }
-    const judgement = await conduct(schedule, subject, events, world, options.earlier)
+    const judgement = await conduct(schedule, subject, events, world, options)
     trial = { schedule, services, events, judgement, logs: {} }
     const gone = (await subject.gone?.()) ?? []
     for (const service of services) await countRestarts(service)
@@ -88,13 +90,14 @@ async function conduct(
   subject: Subject,
   events: readonly TrialEvent[],
   world: Omit<World, 'listen'>,
-  earlier: EarlierRun | undefined,
+  { earlier, onListed }: TrialOptions,
 ): Promise<WorkloadJudgement> {
   const { clock, signal, tell } = world
   const { services, runner, hands } = subject
   const problem = misfit(schedule, services)
   if (problem !== undefined) throw new ScheduleMisfit(problem)
   const workload = await Workload.read({ runner, seed: schedule.seed, clock, tell, signal, ran: earlier?.ran })
+  onListed?.(workload.executables)
   tell({ kind: 'phase', at: clock.now(), phase: 'prepare' })
   const ready = await workload.begin()
   signal.throwIfAborted()

@@ -1,9 +1,8 @@
 // Draws schedules for given services and plays them one after the other, until one breaks a promise. That one is made small.
 
-import fc from 'fast-check'
 import type { ServiceFailed } from '../service-failed.ts'
 import { goalsOf, type WorkloadGoal } from '../workload/judge.ts'
-import { DRAWN, faultScheduleArbitrary } from './arbitrary.ts'
+import { Chooser, type ChooserOptions } from './chooser.ts'
 import { brokenIn, faultsIn, runTrial, type Trial, type TrialOptions } from './conductor.ts'
 import { type Restarted, Restarts } from './restarts.ts'
 import type { FaultSchedule } from './schedule.ts'
@@ -11,12 +10,7 @@ import { bugOf, makeSmaller, type Smaller } from './smaller.ts'
 import { TriedFaults } from './tried-faults.ts'
 import { unstarted } from './unstarted.ts'
 
-export interface HuntOptions extends Omit<TrialOptions, 'onEvent'> {
-  readonly seed: number
-  /** Nothing is drawn for these: the workload's commands run there. */
-  readonly spared?: readonly string[]
-  /** For how long each workload runs. */
-  readonly lastsMs: number
+export interface HuntOptions extends Omit<TrialOptions, 'onEvent' | 'onListed'>, ChooserOptions {
   /** For how long schedules are drawn. What is found is made small in what is left of it, or in half as long. */
   readonly budgetMs: number
   readonly maxRuns: number
@@ -71,6 +65,9 @@ export async function huntContainers(options: HuntOptions): Promise<ContainerHun
   const { clock, signal, budgetMs, maxRuns, onRun, onFind } = options
   const began = clock.now()
   const tried = new TriedFaults()
+  const chooser = new Chooser(options, tried)
+  let executables: readonly string[] = []
+  const onListed = (names: readonly string[]): void => void (executables = names)
   const calm: FaultSchedule = {
     ...{ seatrial: 'container-schedule', version: 1, steps: [] },
     ...{ seed: options.seed, lastsMs: options.lastsMs },
@@ -82,7 +79,7 @@ export async function huntContainers(options: HuntOptions): Promise<ContainerHun
   const restarts = new Restarts()
   let last: Trial | undefined
   const play = async (schedule: FaultSchedule, smaller?: true): Promise<Trial | undefined> => {
-    const running = unlessGivenUp(runTrial(schedule, options), signal)
+    const running = unlessGivenUp(runTrial(schedule, { ...options, onListed }), signal)
     // a start that fails says nothing of whether a smaller schedule shows the find
     const trial = await (smaller ? running : running.catch(unstarted(schedule, options.onUnstarted)))
     if (trial === undefined) return undefined
@@ -103,7 +100,7 @@ export async function huntContainers(options: HuntOptions): Promise<ContainerHun
     ...(last && { last }),
   })
   for (;;) {
-    const schedule = last === undefined ? calm : draw(options, runs, last.services, tried)
+    const schedule = last === undefined ? calm : chooser.next(last.services, executables)
     const trial = await play(schedule)
     if (trial === undefined) return ended('interrupted')
     last = trial
@@ -138,27 +135,6 @@ export async function huntContainers(options: HuntOptions): Promise<ContainerHun
 
 /** This part of the time is for making a find smaller, and the rest for how often it shows. */
 const SEARCHED = 0.7
-
-/** So many schedules are drawn for one that has a step that fits. */
-const DRAWS = 20
-
-function draw(
-  { seed, lastsMs, spared = [] }: HuntOptions,
-  run: number,
-  all: readonly string[],
-  tried: TriedFaults,
-): FaultSchedule {
-  const kinds = DRAWN.filter((kind) => tried.mayBe(kind))
-  const others = all.filter((name) => !spared.includes(name))
-  const services = others.length === 0 ? all : others
-  const arbitrary = faultScheduleArbitrary({ services, lastsMs, kinds })
-  const drawn = fc
-    .sample(arbitrary, { seed: seed + run, numRuns: DRAWS })
-    .map((each) => ({ ...each, steps: each.steps.filter(({ fault }) => tried.fits(fault)) }))
-  const schedule = drawn.find(({ steps }) => steps.length > 0) ?? drawn[0]
-  if (schedule === undefined) throw new Error('no schedule was drawn')
-  return schedule
-}
 
 /** What breaks while the harness fails may break by that. */
 function ifSound(trial: Trial | undefined): Trial | undefined {

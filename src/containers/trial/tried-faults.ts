@@ -5,11 +5,9 @@
 import type { ContainerFault } from '../contract.ts'
 import type { Trial } from './conductor.ts'
 import { cutShortIn } from './events.ts'
-import { servicesOf } from './schedule.ts'
+import { placeOf } from './situations.ts'
 
 type Kind = ContainerFault['do']
-
-const placeOf = (fault: ContainerFault): string => `${fault.do} ${servicesOf(fault).toSorted().join(' ')}`
 
 export class TriedFaults {
   /** For each kind, how often it was in force, and not cut short. */

@@ -50,6 +50,8 @@ const COMMAND_SEED = 'SEATRIAL_SEED'
 export class Workload {
   /** What the seed chose. */
   readonly plan: Plan
+  /** Those of the other templates too. */
+  readonly executables: readonly string[]
   readonly #options: WorkloadOptions
   readonly #template: Template
   readonly #limits: WorkloadLimits
@@ -59,7 +61,9 @@ export class Workload {
   #runs = 0
   #heard: Promise<unknown> = Promise.resolve()
 
-  private constructor(options: WorkloadOptions, template: Template) {
+  private constructor(options: WorkloadOptions, executables: readonly string[]) {
+    const template = readTemplate(ofOneTemplate(executables, options.seed, options.ran))
+    this.executables = executables
     this.#options = options
     this.#template = template
     this.#limits = { ...LIMITS, ...options.limits }
@@ -69,7 +73,7 @@ export class Workload {
 
   /** @throws WorkloadInvalid when the folder is no test template */
   static async read(options: WorkloadOptions): Promise<Workload> {
-    return new Workload(options, readTemplate(ofOneTemplate(await options.runner.list(), options.seed, options.ran)))
+    return new Workload(options, await options.runner.list())
   }
 
   /** All that it may run. */
