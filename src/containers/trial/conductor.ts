@@ -7,7 +7,7 @@ import { judge, type PromiseVerdict, type WorkloadJudgement } from '../workload/
 import { type Clock, Workload } from '../workload/workload.ts'
 import { misfit } from './codec.ts'
 import { type EarlierRun, whyNotTriedAgain } from './earlier.ts'
-import { cutShortIn, type TrialEvent } from './events.ts'
+import { beginOf, cutShortIn, type TrialEvent } from './events.ts'
 import type { StartSubject, Subject } from './ports.ts'
 import { type Restarted, Restarts } from './restarts.ts'
 import type { FaultSchedule, FaultStep } from './schedule.ts'
@@ -48,6 +48,13 @@ export const brokenIn = ({ judgement }: Pick<Trial, 'judgement'>): readonly Prom
 /** How many of its faults were in force, and not cut short. */
 export const faultsIn = ({ events }: Trial): number =>
   events.filter(({ kind }) => kind === 'fault.started').length - cutShortIn(events).size
+
+/** The faults that may have broken a promise. One acts before it is seen to, so it counts from when it was due. */
+export function suspectsOf({ schedule, events }: Trial, brokenAt = Infinity): readonly FaultStep[] {
+  const started = new Set(events.flatMap((event) => (event.kind === 'fault.started' ? [event.step] : [])))
+  const storm = beginOf('storm', events)
+  return schedule.steps.filter(({ atMs }, index) => started.has(index + 1) && storm + atMs <= brokenAt)
+}
 
 /**
  * Where the harness fails after a promise broke, the trial is handed over all the same, as one that says nothing.

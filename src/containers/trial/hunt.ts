@@ -1,7 +1,7 @@
 // Draws schedules for given services and plays them one after the other, until one breaks a promise. That one is made small.
 
 import type { ServiceFailed } from '../service-failed.ts'
-import { goalsOf, type WorkloadGoal } from '../workload/judge.ts'
+import { goalsOf, type PromiseVerdict, type WorkloadGoal } from '../workload/judge.ts'
 import { Chooser, type ChooserOptions } from './chooser.ts'
 import { brokenIn, faultsIn, runTrial, type Trial, type TrialOptions } from './conductor.ts'
 import { type Restarted, Restarts } from './restarts.ts'
@@ -77,6 +77,7 @@ export async function huntContainers(options: HuntOptions): Promise<ContainerHun
   let goals: readonly WorkloadGoal[] = []
   const gone = new Set<string>()
   const restarts = new Restarts()
+  let first: Trial | undefined
   let last: Trial | undefined
   const play = async (schedule: FaultSchedule, smaller?: true): Promise<Trial | undefined> => {
     const running = unlessGivenUp(runTrial(schedule, { ...options, onListed }), signal)
@@ -103,6 +104,7 @@ export async function huntContainers(options: HuntOptions): Promise<ContainerHun
     const schedule = last === undefined ? calm : chooser.next(last.services, executables)
     const trial = await play(schedule)
     if (trial === undefined) return ended('interrupted')
+    first ??= trial
     last = trial
     if (trial.judgement.unready !== undefined) return ended('unready')
     const [broken] = brokenIn(trial)
@@ -113,7 +115,8 @@ export async function huntContainers(options: HuntOptions): Promise<ContainerHun
       const until = Math.max(began + budgetMs, foundAt + budgetMs / 2)
       const smaller = await makeSmaller(trial, {
         bug: bugOf(broken),
-        known: run === 1 ? [] : [calm],
+        // the calm run had another seed, which may have chosen other commands
+        known: hasHeld(first, broken) ? [{ ...schedule, steps: [] }] : [],
         // whatever fails now, the find is not lost over it
         play: (candidate) =>
           play(candidate, true)
@@ -135,6 +138,9 @@ export async function huntContainers(options: HuntOptions): Promise<ContainerHun
 
 /** This part of the time is for making a find smaller, and the rest for how often it shows. */
 const SEARCHED = 0.7
+
+const hasHeld = ({ judgement }: Trial, promise: PromiseVerdict): boolean =>
+  judgement.promises.some(({ id, verdict }) => id === promise.id && verdict === 'held')
 
 /** What breaks while the harness fails may break by that. */
 function ifSound(trial: Trial | undefined): Trial | undefined {

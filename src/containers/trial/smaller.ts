@@ -2,9 +2,9 @@
 // not do the same each time, so a candidate may have several tries, and what is handed over has been seen more than once.
 
 import type { PromiseVerdict } from '../workload/judge.ts'
-import { brokenIn, type Trial } from './conductor.ts'
+import { brokenIn, suspectsOf, type Trial } from './conductor.ts'
 import type { FaultSchedule } from './schedule.ts'
-import { simplerThan } from './simpler.ts'
+import { type Simpler, simplerThan } from './simpler.ts'
 
 /** The same bug has the same one in every run. */
 export const bugOf = ({ fingerprint, id }: PromiseVerdict): string => fingerprint ?? id
@@ -41,9 +41,13 @@ const ENOUGH = 6
 
 export async function makeSmaller(found: Trial, options: SmallerOptions): Promise<Smaller> {
   const search = new Search(found, options)
-  await search.run(found.schedule, 3)
+  // There may be time for a handful of runs only, and which faults matter is what a reader needs most.
+  while (!search.settles && (await search.step(1, search.withFewerSteps))) {
+    // on to fewer still
+  }
+  await search.run(search.best.trial.schedule, 3)
   const tries = search.best.seen === search.best.of ? 1 : 3
-  while (!search.settles && (await search.step(tries))) {
+  while (!search.settles && (await search.step(tries, search.simpler))) {
     // on to what is simpler still
   }
   return { ...(await search.confirmed()), runs: search.runs }
@@ -55,8 +59,8 @@ class Search {
   readonly #sights = new Map<string, { trial?: Trial; seen: number; of: number }>()
   /** Each was simpler than the one before it. */
   readonly #trail: FaultSchedule[]
-  /** Changes that were tried in vain. */
-  readonly #refused = new Set<string>()
+  /** Changes that were tried in vain, and how often. */
+  readonly #refused = new Map<string, number>()
   #givenUp = false
 
   constructor(found: Trial, options: SmallerOptions) {
@@ -81,6 +85,18 @@ class Search {
     return { trial, seen, of }
   }
 
+  get simpler(): readonly Simpler[] {
+    const { schedule, services } = this.best.trial
+    return [...simplerThan(schedule, services)]
+  }
+
+  get withFewerSteps(): readonly Simpler[] {
+    const { trial } = this.best
+    const steps = suspectsOf(trial, this.#bugIn(trial)?.at)
+    const all = [{ schedule: { ...trial.schedule, steps }, change: 'only suspects' }, ...this.simpler]
+    return all.filter(({ schedule }) => schedule.steps.length < trial.schedule.steps.length)
+  }
+
   /** Runs a schedule until it has had so many runs. */
   async run(schedule: FaultSchedule, times: number, until: () => boolean = () => false): Promise<void> {
     const key = keyOf(schedule)
@@ -94,17 +110,16 @@ class Search {
       }
       this.runs++
       sight.of++
-      if (!brokenIn(trial).some((promise) => bugOf(promise) === this.#options.bug)) continue
+      if (!this.#bugIn(trial)) continue
       sight.seen++
       sight.trial = trial
     }
   }
 
   /** Takes the first simpler schedule that breaks the promise in one of so many runs. */
-  async step(tries: number): Promise<boolean> {
-    const { schedule, services } = this.best.trial
-    for (const { schedule: candidate, change } of simplerThan(schedule, services)) {
-      if (this.#refused.has(change) || this.#sights.has(keyOf(candidate))) continue
+  async step(tries: number, among: readonly Simpler[]): Promise<boolean> {
+    for (const { schedule: candidate, change } of among) {
+      if ((this.#refused.get(change) ?? 0) >= tries) continue
       await this.run(candidate, tries, () => this.#seen(candidate) > 0)
       if (this.#seen(candidate) > 0) {
         this.#trail.push(candidate)
@@ -112,7 +127,7 @@ class Search {
         return true
       }
       if (this.settles) return false
-      this.#refused.add(change)
+      this.#refused.set(change, tries)
     }
     return false
   }
@@ -128,6 +143,10 @@ class Search {
       if (schedule === first || 2 * seen >= of) return this.best
       this.#trail.pop()
     }
+  }
+
+  #bugIn(trial: Trial): PromiseVerdict | undefined {
+    return brokenIn(trial).find((promise) => bugOf(promise) === this.#options.bug)
   }
 
   #seen(schedule: FaultSchedule): number {

@@ -178,6 +178,12 @@ describe('making small', () => {
     }
   })
 
+  test('spends its first runs on fewer faults, and begins with those that may be to blame', async () => {
+    const { trial } = await small(shop({ refuses: ['kill', 'hang', 'slow'] }), 2)
+    expect(trial.schedule.steps).toHaveLength(1)
+    expect((await small(shop(), 4)).trial.schedule.steps).toHaveLength(1)
+  })
+
   test('hands over the smallest so far whenever it is stopped', async () => {
     const sizes: number[] = []
     for (const most of [1, 4, 8]) {

@@ -1,6 +1,6 @@
 // What came of a run or a hunt on people's own containers, in one sentence.
 
-import { faultsIn } from '../../containers/trial/conductor.ts'
+import { faultsIn, suspectsOf } from '../../containers/trial/conductor.ts'
 import { type ContainerResult, whyUndecided } from '../../containers/trial/result.ts'
 import { faultWords } from '../../containers/trial/words.ts'
 import { durationText } from '../../containers/trial/duration.ts'
@@ -15,7 +15,7 @@ export function containerHeadline(result: ContainerResult): string {
     case 'violated': {
       const [broken] = judgement.promises.filter(({ verdict }) => verdict === 'violated')
       const what = broken === undefined ? 'a promise breaks' : brokenWords(broken)
-      return shortened(capital(`${whenWords(result)}${what}.`), LONGEST)
+      return shortened(capital(`${whenWords(result, broken?.at)}${what}.`), LONGEST)
     }
     case 'harness-fault':
       return `The trial says nothing about the services: ${shortened(judgement.unready ?? 'it failed', LONGEST)}.`
@@ -41,11 +41,8 @@ const OF_A_PROGRAM = /^(?:exit|service): /
 const brokenWords = ({ id, says, why = 'it broke' }: { id: string; says: string; why?: string }): string =>
   OF_A_PROGRAM.test(id) ? `${id.replace(OF_A_PROGRAM, '')} ${why}` : `"${says}" is broken: ${why}`
 
-/** Only what was in force: a fault that was refused has broken nothing. */
-function whenWords({ trial: { schedule, events } }: ContainerResult): string {
-  const steps = events.flatMap((event) =>
-    event.kind === 'fault.started' ? (schedule.steps[event.step - 1] ?? []) : [],
-  )
+function whenWords({ trial }: ContainerResult, brokenAt: number | undefined): string {
+  const steps = suspectsOf(trial, brokenAt)
   const [only] = steps
   if (only === undefined) return 'without any fault, '
   if (steps.length > 1) return `with ${count(steps.length, 'fault')}, `

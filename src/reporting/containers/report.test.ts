@@ -49,6 +49,18 @@ test('somebody with a red build reads what broke, when, how often, and what to t
   expect(page).toContain('log of a')
 })
 
+test('a fault that came after the promise broke is not blamed', async () => {
+  const result = await resultOf([cut, { at: '8s', do: 'kill', service: 'c', for: '1s' }])
+  const brokenAt = (at: number): string => {
+    const promises = result.trial.judgement.promises.map((promise) => ({ ...promise, at }))
+    return containerHeadline({ ...result, trial: { ...result.trial, judgement: { promises, goals: [] } } })
+  }
+  expect(brokenAt(1_000)).toMatch(/^Without any fault, /)
+  // it acts before it is seen to
+  expect(brokenAt(4_905)).toMatch(/^When a is cut off from b/)
+  expect(brokenAt(9_000)).toMatch(/^With 2 faults, /)
+})
+
 test('what holds, and what cannot be set up, is said as plainly', async () => {
   const of = async (...given: Parameters<typeof resultOf>) =>
     containerSummary(await resultOf(...given), { colour: false }).split('\n')[0]
