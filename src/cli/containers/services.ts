@@ -113,6 +113,7 @@ export async function openServices(
         hands,
         runner,
         down: (signal) => services.down(signal),
+        recovered: (signal) => services.recovered(signal),
         gone: () => services.gone(),
         restartsOf: (name) => services.restartsOf(name),
         logOf: (name) => services.logOf(name, LOG_LINES),

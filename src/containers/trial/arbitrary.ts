@@ -3,8 +3,7 @@
 
 import fc from 'fast-check'
 import type { ContainerFault } from '../contract.ts'
-import { endOf, type FaultSchedule, type FaultStep, inOrder, servicesOf } from './schedule.ts'
-import { RECOVERS_MS } from './situations.ts'
+import { endOf, type FaultSchedule, type FaultStep, inOrder, RECOVERS_MS, servicesOf } from './schedule.ts'
 
 type Kind = ContainerFault['do']
 

@@ -10,7 +10,7 @@ import { type EarlierRun, whyNotTriedAgain } from './earlier.ts'
 import { beginOf, cutShortIn, type TrialEvent } from './events.ts'
 import type { StartSubject, Subject } from './ports.ts'
 import { type Restarted, Restarts } from './restarts.ts'
-import type { FaultSchedule, FaultStep } from './schedule.ts'
+import { endOf, type FaultSchedule, type FaultStep, RECOVERS_MS, stops } from './schedule.ts'
 
 export interface Trial {
   readonly schedule: FaultSchedule
@@ -111,7 +111,7 @@ async function conduct(
   if (ready) {
     tell({ kind: 'phase', at: clock.now(), phase: 'storm' })
     await using storm = new Storm(schedule, hands, { ...world, listen: () => workload.listen() })
-    await workload.run(storm.over)
+    await workload.run(storm.over, subject.recovered?.bind(subject))
   }
   signal.throwIfAborted()
   const judgement = judge(events.filter(isOfWorkload), workload.plan.endings)
@@ -155,27 +155,41 @@ class Storm implements AsyncDisposable {
   /** Settles when the time is up and every fault is over, or with the first thing that fails. */
   readonly over: Promise<void>
   readonly #end = new AbortController()
-  readonly #faults: readonly Promise<void>[]
+  readonly #faults: { readonly step: FaultStep; readonly over: Promise<void> }[] = []
 
   constructor({ steps, lastsMs }: FaultSchedule, hands: ContainerHands, world: World) {
     const { clock, tell } = world
     const signal = AbortSignal.any([world.signal, this.#end.signal])
-    this.#faults = steps.map((step, index) => play(step, index + 1, hands, { ...world, signal }))
-    this.over = Promise.all([clock.sleep(lastsMs, signal), ...this.#faults]).then(() =>
-      tell({ kind: 'phase', at: clock.now(), phase: 'calm' }),
-    )
+    // Faults take time to begin and to be mended, which must not eat up the moment of peace that was written after them.
+    const until = (atMs: number, isAwaited: (earlier: FaultStep) => boolean): Promise<unknown> =>
+      Promise.all([
+        clock.sleep(atMs, signal),
+        ...this.#faults
+          .filter(({ step }) => isAwaited(step))
+          .map(({ step, over }) => over.then(() => clock.sleep(peaceMs(step, atMs), signal))),
+      ])
+    for (const [index, step] of steps.entries()) {
+      const due = until(step.atMs, (earlier) => isBackFor(earlier, step))
+      this.#faults.push({ step, over: due.then(() => play(step, index + 1, hands, { ...world, signal })) })
+    }
+    this.over = until(lastsMs, () => true).then(() => tell({ kind: 'phase', at: clock.now(), phase: 'calm' }))
     this.over.catch(() => {}) // whoever waits for it is told
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
     this.#end.abort()
-    await Promise.allSettled([...this.#faults, this.over])
+    await Promise.allSettled([...this.#faults.map(({ over }) => over), this.over])
   }
 }
 
-async function play({ atMs, fault }: FaultStep, step: number, hands: ContainerHands, world: World): Promise<void> {
+const peaceMs = (step: FaultStep, untilMs: number): number => Math.max(0, Math.min(RECOVERS_MS, untilMs - endOf(step)))
+
+/** Whether the later one is written for a service that has started again after the earlier one. */
+const isBackFor = (earlier: FaultStep, later: FaultStep): boolean =>
+  stops(earlier.fault) && earlier.fault.service === later.fault.service && endOf(earlier) <= later.atMs
+
+async function play({ fault }: FaultStep, step: number, hands: ContainerHands, world: World): Promise<void> {
   const { clock, signal, tell } = world
-  await clock.sleep(atMs, signal)
   if (signal.aborted) return
   let inForce: InForce
   try {
@@ -187,7 +201,7 @@ async function play({ atMs, fault }: FaultStep, step: number, hands: ContainerHa
   }
   tell({ kind: 'fault.started', at: clock.now(), step, seen: inForce.witness })
   // a program that starts again may begin its file of assertions anew, and the engine its count of restarts
-  const isStopped = fault.do === 'kill' || fault.do === 'restart'
+  const isStopped = stops(fault)
   await Promise.all([
     clock.sleep(fault.forMs, signal),
     isStopped && world.listen(),

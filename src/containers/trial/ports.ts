@@ -8,6 +8,8 @@ export interface Subject extends AsyncDisposable, Pick<RunningServices, 'down'> 
   readonly hands: ContainerHands
   /** The workload's commands. */
   readonly runner: CommandRunner
+  /** Waits, for a while, until those that run are as ready as when the trial began. */
+  recovered?(signal: AbortSignal): Promise<void>
   /** Which are not there, whether that breaks a promise or not: `seed has ended`. */
   gone?(): Promise<readonly string[]>
   /** How often its restart policy has started it, since it was last started by hand. */

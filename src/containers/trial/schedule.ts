@@ -23,6 +23,12 @@ export interface FaultSchedule {
 
 export const endOf = ({ atMs, fault }: FaultStep): number => atMs + fault.forMs
 
+/** For so long after a fault, services are busy with getting over it. */
+export const RECOVERS_MS = 1_500
+
+/** Its container is started again at the end. */
+export const stops = (fault: ContainerFault): boolean => fault.do === 'kill' || fault.do === 'restart'
+
 /** The services that a fault names. */
 export const servicesOf = (fault: ContainerFault): readonly string[] =>
   fault.do === 'cut' && fault.peer !== undefined ? [fault.service, fault.peer] : [fault.service]

@@ -2,7 +2,7 @@
 // time for a dozen runs, so it goes by this to choose the schedule that brings most that is new.
 
 import type { ContainerFault } from '../contract.ts'
-import { endOf, type FaultSchedule, type FaultStep, servicesOf } from './schedule.ts'
+import { endOf, type FaultSchedule, type FaultStep, RECOVERS_MS, servicesOf, stops } from './schedule.ts'
 
 /** By their names, with how much it is worth to have each once. */
 export type Situations = ReadonlyMap<string, number>
@@ -18,8 +18,6 @@ const OUTLASTS_MS = [3_500, 7_000, 11_000, 17_000, 32_000]
 /** Before that, services have little to lose. */
 const WARM_MS = 1_000
 const OFTEN = 5
-/** For so long after a fault, services are busy with getting over it. */
-export const RECOVERS_MS = 1_500
 
 export function situationsOf({ steps }: FaultSchedule): Situations {
   const warm = steps.filter(({ atMs }) => atMs >= WARM_MS)
@@ -72,5 +70,4 @@ function between(one: FaultStep, later: FaultStep): string | undefined {
 /** The kind of a fault, and whom it is about. */
 export const placeOf = (fault: ContainerFault): string => `${fault.do} ${servicesOf(fault).toSorted().join(' ')}`
 
-const stops = (fault: ContainerFault): boolean => fault.do === 'kill' || fault.do === 'restart'
 const takesAway = (fault: ContainerFault): boolean => stops(fault) || fault.do === 'hang' || fault.do === 'cut'

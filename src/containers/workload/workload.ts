@@ -96,9 +96,10 @@ export class Workload {
   /**
    * Drivers run until the faults are over. Then what ends the run does, alone.
    * @param faultsOver settles when everything that was done to the services is undone
+   * @param recovered is waited for before what ends the run: a service that is still starting has broken nothing
    * @throws CannotDo when a command cannot be started
    */
-  async run(faultsOver: Promise<unknown>): Promise<void> {
+  async run(faultsOver: Promise<unknown>, recovered?: (signal: AbortSignal) => Promise<void>): Promise<void> {
     const over = new AbortController()
     const ended = new AbortController()
     const enough = new AbortController()
@@ -115,6 +116,7 @@ export class Workload {
     patience.abort()
     // what counts the work of drivers can only count work that is done
     const ending = this.plan.endings.find((name) => complete || kindOf(name) === 'eventually')
+    if (ending !== undefined && recovered) await this.#attempt(() => recovered(this.#stop))
     if (ending !== undefined && !this.#stop.aborted) await this.#run(ending, this.#limits.endingMs)
     ended.abort()
     await listening

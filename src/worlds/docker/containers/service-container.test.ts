@@ -15,3 +15,18 @@ test('a replica that cannot have the port of the first says where its own is', a
     `port 80 of a-2 is at ${all[1]?.ports[0]?.host} on this host, since 81 is taken`,
   ])
 })
+
+test.each([
+  ['is healthy', { Health: { Status: 'healthy' } }],
+  ['has ended', { Status: 'exited' }],
+])('one that starts again is waited for until it %s', async (_, last) => {
+  const project = read({ '/shop/compose.yaml': 'services: { a: { image: i } }' })
+  const run: Run = { runId: 'r', networksOf: 'r', labels: {}, project, portHost: LOOPBACK }
+  const states = [{ Restarting: true }, { Health: { Status: 'starting' } }, last]
+  const inspect = async () => ({ Config: { Healthcheck: { Test: ['CMD', 'true'] } }, State: states.shift() })
+  const docker = { createContainer: async () => ({ putArchive: async () => {}, inspect }) } as unknown as Dockerode
+  const container = new ServiceContainer(docker, run, project.services.flatMap(copiesOf)[0]!, 'i')
+  await container.create()
+  await container.awaitRecovered(new AbortController().signal)
+  expect(states).toEqual([])
+})

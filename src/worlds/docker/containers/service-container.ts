@@ -19,6 +19,8 @@ import { freePort, takenPort } from './services-ports.ts'
 const EVERY_MS = 100
 /** One without a health check is taken for well when it has run for so long. */
 const STAYS_MS = 500
+/** The last command waits no longer for one that started quickly at first: that command may be what makes it well. */
+const RECOVERY_MS = 20_000
 const LOG_LINES = 20
 /** Of one that does not come up all is kept, unless it prints without end. */
 const MOST_LINES = 10_000
@@ -117,6 +119,17 @@ export class ServiceContainer {
   /** @throws ServiceFailed when it has ended with anything but 0, or is no job */
   look(): Promise<State> {
     return this.#await(new AbortController().signal, async () => true)
+  }
+
+  /** Waits until it is as ready as a trial needs it to begin. Where it does not come to that, `down` says why. */
+  async awaitRecovered(signal: AbortSignal): Promise<void> {
+    const [probe, age] = [await this.#probe(), ageing()]
+    const giveUpAt = performance.now() + Math.max(RECOVERY_MS, 2 * this.#readyAfterMs)
+    for (; !signal.aborted && performance.now() < giveUpAt; await pause(EVERY_MS)) {
+      const { State: state } = await this.container.inspect()
+      const stays = !state.Restarting && (state.StartedAt === this.#startedAt || age(state) >= STAYS_MS)
+      if (hasEnded(state) || (probe ? await probe.isWell(state) : stays)) return
+    }
   }
 
   /** Undefined: it runs, is healthy, and that not only for a moment between two ends; or it has done its work. */

@@ -44,6 +44,8 @@ export interface Services extends RunningServices {
   readonly ports: readonly PublishedPort[]
   /** Commands that run elsewhere, and also tell what the services assert. */
   hearing(commands: CommandRunner): CommandRunner
+  /** Waits, for a while, until those that run are as ready as when the trial began. */
+  recovered(signal: AbortSignal): Promise<void>
   /** Which do not run or were left out, in words; but for jobs that others have waited for. */
   gone(): Promise<readonly string[]>
   /** How often its restart policy has started it, since it was last started by hand. */
@@ -185,6 +187,7 @@ async function startAll(
       if (down.length === 0) for (const each of withCommands) await each.mustRun()
       return down
     },
+    recovered: async (until) => void (await allOf(running.map((each) => each.awaitRecovered(until)))),
     gone: async () => {
       const others = all.filter((each) => !leftOut.includes(each) && !isAwaitedJob(each.copy.service, services))
       const ended = await those(others, async (each) => !(await each.runs()))
