@@ -47,7 +47,7 @@ export async function conclude(trial: Trial, about: AboutRun, directory: Contain
 }
 
 function toldOf(
-  { runs, ended, faults, refused, checked, unchecked, goals, gone, restarted, found }: ContainerHunt,
+  { runs, ended, faults, refused, checked, unchecked, goals, gone, restarted, untried, promises, found }: ContainerHunt,
   seed: number,
 ): HuntedContainers {
   const told = {
@@ -62,7 +62,7 @@ function toldOf(
     ...(gone && { gone }),
     ...(restarted && { restarted }),
   }
-  if (!found) return told
+  if (!found) return { ...told, untried, promises }
   const { run, seen, of, from, runs: smaller } = found
   return { ...told, found: { run, seen, of, fromSteps: from.steps.length, runs: smaller } }
 }

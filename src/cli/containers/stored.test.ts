@@ -61,7 +61,11 @@ beforeEach(async () => {
   const tried = { compose: ['compose.yaml'], workload: 'test', typedIn: at('shop') }
   using directory = new ContainerDirectory(at('shop/runs/1'))
   using _quiet = jest.spyOn(process.stdout, 'write').mockReturnValue(true)
-  await conclude(trial, { ...tried, id: '1', startedAt: new Date(), json: true, hunt: { ...hunt, found } }, directory)
+  await conclude(
+    trial,
+    { ...tried, id: '1', startedAt: new Date(), json: true, hunt: { ...hunt, untried: {}, promises: [], found } },
+    directory,
+  )
 })
 afterEach(() => rmSync(folder, { recursive: true }))
 

@@ -5,7 +5,7 @@ import fc from 'fast-check'
 import { drawAt } from '../../runtime/random.ts'
 import { planOf } from '../workload/plan.ts'
 import { ofOneTemplate, readTemplate } from '../workload/template.ts'
-import { DRAWN, faultScheduleArbitrary } from './arbitrary.ts'
+import { DRAWN, type DrawOptions, faultScheduleArbitrary } from './arbitrary.ts'
 import type { FaultSchedule } from './schedule.ts'
 import { type Situations, situationsOf } from './situations.ts'
 import type { TriedFaults } from './tried-faults.ts'
@@ -47,14 +47,17 @@ export class Chooser {
     return { ...schedule, seed }
   }
 
-  #draw(all: readonly string[]): readonly FaultSchedule[] {
-    const { seed, lastsMs, longMs = lastsMs, spared = [] } = this.#options
+  /** What may be done, and to which of these services. */
+  scope(all: readonly string[]): Required<Pick<DrawOptions, 'services' | 'kinds'>> {
+    const { spared = [] } = this.#options
     const others = all.filter((name) => !spared.includes(name))
-    const arbitrary = faultScheduleArbitrary({
-      services: others.length === 0 ? all : others,
-      lastsMs: this.#isTurnOf(LONG) ? longMs : lastsMs,
-      kinds: DRAWN.filter((kind) => this.#tried.mayBe(kind) && (kind !== 'cut' || all.length > 1)),
-    })
+    const kinds = DRAWN.filter((kind) => this.#tried.mayBe(kind) && (kind !== 'cut' || all.length > 1))
+    return { services: others.length === 0 ? all : others, kinds }
+  }
+
+  #draw(all: readonly string[]): readonly FaultSchedule[] {
+    const { seed, lastsMs, longMs = lastsMs } = this.#options
+    const arbitrary = faultScheduleArbitrary({ ...this.scope(all), lastsMs: this.#isTurnOf(LONG) ? longMs : lastsMs })
     return fc
       .sample(arbitrary, { seed: drawAt(seed, this.#chosen), numRuns: DRAWS, unbiased: true })
       .map((each) => ({ ...each, steps: each.steps.filter(({ fault }) => this.#tried.fits(fault)) }))

@@ -60,3 +60,23 @@ describe('what a hunt plays', () => {
     expect((await played(2)).filter((each) => one.includes(each))).toEqual([])
   })
 })
+
+describe('what a hunt that found nothing tells', () => {
+  test('what held in any of its runs', async () => {
+    const { hunt } = await hunted({ maxRuns: 5 })
+    expect(hunt.promises.map(({ verdict }) => verdict)).toEqual(Array.from({ length: 5 }, () => 'held'))
+  })
+
+  test('a command that met no fault was not tried', async () => {
+    const { hunt } = await hunted({ maxRuns: 2 })
+    expect(hunt.promises.filter(({ verdict }) => verdict === 'not-tried')).toHaveLength(3)
+  })
+
+  test('what its services were spared', async () => {
+    expect((await hunted({ maxRuns: 1 })).hunt.untried).toEqual({
+      a: ['kill', 'hang', 'cut'],
+      b: ['kill', 'hang', 'cut'],
+    })
+    expect((await hunted({})).hunt.untried).toEqual({})
+  })
+})

@@ -8,6 +8,7 @@ import { type Restarted, Restarts } from './restarts.ts'
 import type { FaultSchedule } from './schedule.ts'
 import { bugOf, makeSmaller, type Smaller } from './smaller.ts'
 import { TriedFaults } from './tried-faults.ts'
+import { TriedPromises } from './tried-promises.ts'
 import { unstarted } from './unstarted.ts'
 
 export interface HuntOptions extends Omit<TrialOptions, 'onEvent' | 'onListed'>, ChooserOptions {
@@ -46,6 +47,10 @@ export interface ContainerHunt {
   readonly faults: Readonly<Record<string, number>>
   /** Why kinds of faults were never in force. */
   readonly refused: Readonly<Record<string, string>>
+  /** By service, which of `kill`, `hang` and `cut` it never went through. */
+  readonly untried: Readonly<Record<string, readonly string[]>>
+  /** Which held in any run with a fault. */
+  readonly promises: readonly PromiseVerdict[]
   /** Of the runs in which a fault was in force, so many came to their last check, and so many did not. */
   readonly checked: number
   readonly unchecked: number
@@ -65,6 +70,7 @@ export async function huntContainers(options: HuntOptions): Promise<ContainerHun
   const { clock, signal, budgetMs, maxRuns, onRun, onFind } = options
   const began = clock.now()
   const tried = new TriedFaults()
+  const promises = new TriedPromises()
   const chooser = new Chooser(options, tried)
   let executables: readonly string[] = []
   const onListed = (names: readonly string[]): void => void (executables = names)
@@ -87,14 +93,20 @@ export async function huntContainers(options: HuntOptions): Promise<ContainerHun
     runs++
     if (faultsIn(trial) > 0) ends[trial.judgement.unchecked === undefined ? 'checked' : 'unchecked']++
     tried.add(trial)
+    promises.add(trial)
     for (const each of trial.gone ?? []) gone.add(each)
     for (const [service, times] of Object.entries(trial.restarted ?? {})) restarts.add(service, times)
     goals = goalsOf([{ goals }, trial.judgement])
     onRun?.({ run: runs, trial, ...(smaller && { smaller }) })
     return trial
   }
+  const untried = (): ContainerHunt['untried'] => {
+    const { services, kinds } = chooser.scope(last?.services ?? [])
+    return tried.untried(services, kinds)
+  }
   const ended = (how: ContainerHunt['ended'], found?: Found): ContainerHunt => ({
     ...{ runs, ms: clock.now() - began, ended: how, faults: tried.faults, refused: tried.refused, ...ends, goals },
+    ...{ untried: untried(), promises: promises.all },
     ...(gone.size > 0 && { gone: [...gone] }),
     ...(restarts.all && { restarted: restarts.all }),
     ...(found && { found }),

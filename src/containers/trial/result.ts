@@ -1,7 +1,7 @@
 // The versioned result of a run or a hunt on people's own containers: all that its reports need, and what a replay takes.
 
 import { z } from 'zod'
-import type { WorkloadGoal } from '../workload/judge.ts'
+import type { PromiseVerdict, WorkloadGoal } from '../workload/judge.ts'
 import { faultScheduleOf, FaultScheduleInvalid, jsonOf, writtenSchedule } from './codec.ts'
 import { faultsIn, type Trial } from './conductor.ts'
 import type { EarlierRun } from './earlier.ts'
@@ -44,7 +44,7 @@ export interface ContainerResult extends TriedServices, Partial<FromShell> {
 export interface HuntedContainers
   extends
     Pick<ContainerHunt, 'runs' | 'ended' | 'faults' | 'refused'>,
-    Partial<Pick<ContainerHunt, 'checked' | 'unchecked' | 'gone' | 'restarted'>> {
+    Partial<Pick<ContainerHunt, 'checked' | 'unchecked' | 'gone' | 'restarted' | 'untried' | 'promises'>> {
   readonly seed: number
   readonly goals: readonly WorkloadGoal[]
   readonly found?: {
@@ -61,7 +61,7 @@ export interface HuntedContainers
 export type Verdict = 'holds' | 'violated' | 'undecided' | 'harness-fault'
 
 /** @param hunt around the run; absent: it stands alone */
-export function verdictOf(trial: Trial, hunt?: Pick<HuntedContainers, 'faults' | 'checked'>): Verdict {
+export function verdictOf(trial: Trial, hunt?: Pick<HuntedContainers, 'faults' | 'checked' | 'promises'>): Verdict {
   const { unready, promises } = trial.judgement
   if (unready !== undefined) return 'harness-fault'
   if (promises.some(({ verdict }) => verdict === 'violated')) return 'violated'
@@ -70,7 +70,8 @@ export function verdictOf(trial: Trial, hunt?: Pick<HuntedContainers, 'faults' |
 
 /** Why what has broken nothing shows nothing either; undefined: it does. */
 export function whyUndecided(trial: Trial, hunt?: Parameters<typeof verdictOf>[1]): string | undefined {
-  const { promises, unchecked } = trial.judgement
+  const { unchecked } = trial.judgement
+  const promises = [...trial.judgement.promises, ...(hunt?.promises ?? [])]
   // a place that is not reached proves nothing of a program that does nothing
   if (!promises.some(({ id, verdict }) => verdict === 'held' && !id.startsWith('unreachable: ')))
     return 'no command of the workload came to its end'
@@ -78,6 +79,10 @@ export function whyUndecided(trial: Trial, hunt?: Parameters<typeof verdictOf>[1
   if (Object.keys(hunt.faults).length === 0) return 'the hunt ended before any fault was in force'
   return hunt.checked === 0 ? 'no run with faults came to its last check' : undefined
 }
+
+/** Those that the verdict is about: of a hunt that holds, those of all its runs. */
+export const promisesOf = ({ verdict, hunt, trial }: ContainerResult): readonly PromiseVerdict[] =>
+  (verdict === 'holds' ? hunt?.promises : undefined) ?? trial.judgement.promises
 
 function whyNoFault({ events }: Trial): string {
   const cutShort = [...cutShortIn(events).values()]

@@ -7,6 +7,9 @@ import { type ContainerResult, replayableOf } from './result.ts'
 const text = z.string()
 const number = z.number()
 const goals = z.array(z.looseObject({ says: text, met: z.boolean() }))
+const promises = z.array(
+  z.looseObject({ id: text, says: text, verdict: z.enum(['held', 'violated', 'not-tried']), why: text.optional() }),
+)
 const event = <Kind extends string>(kind: Kind, fields: z.ZodRawShape) =>
   z.looseObject({ kind: z.literal(kind), at: number, ...fields })
 
@@ -21,6 +24,8 @@ const shown = z.looseObject({
       ...{ seed: number, runs: number, faults: z.record(text, number), refused: z.record(text, text), goals },
       gone: z.array(text).optional(),
       restarted: z.record(text, number).optional(),
+      untried: z.record(text, z.array(text)).optional(),
+      promises: promises.optional(),
       found: z.looseObject({ run: number, seen: number, of: number, fromSteps: number, runs: number }).optional(),
     })
     .optional(),
@@ -28,9 +33,7 @@ const shown = z.looseObject({
   judgement: z.looseObject({
     unready: text.optional(),
     unchecked: text.optional(),
-    promises: z.array(
-      z.looseObject({ id: text, says: text, verdict: z.enum(['held', 'violated', 'not-tried']), why: text.optional() }),
-    ),
+    promises,
     goals,
   }),
   gone: z.array(text).optional(),

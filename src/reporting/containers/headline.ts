@@ -1,7 +1,7 @@
 // What came of a run or a hunt on people's own containers, in one sentence.
 
 import { faultsIn, suspectsOf } from '../../containers/trial/conductor.ts'
-import { type ContainerResult, whyUndecided } from '../../containers/trial/result.ts'
+import { type ContainerResult, promisesOf, whyUndecided } from '../../containers/trial/result.ts'
 import { faultWords } from '../../containers/trial/words.ts'
 import { durationText } from '../../containers/trial/duration.ts'
 import { shortened } from '../printable.ts'
@@ -22,7 +22,7 @@ export function containerHeadline(result: ContainerResult): string {
     case 'undecided':
       return `No grounds to say: ${shortened(whyUndecided(result.trial, result.hunt) ?? 'nothing was tried', LONGEST)}.`
     case 'holds': {
-      const held = judgement.promises.filter(({ verdict }) => verdict === 'held').length
+      const held = promisesOf(result).filter(({ verdict }) => verdict === 'held').length
       const faults = Object.values(result.hunt?.faults ?? {}).reduce((all, times) => all + times, 0)
       const { unchecked = 0 } = result.hunt ?? {}
       const but = unchecked === 0 ? '' : `; ${count(unchecked, 'run')} never came to the last check`
@@ -63,8 +63,20 @@ export function againWords({ hunt, trial }: ContainerResult): string | undefined
   return `${again} Found in run ${run} of the hunt.${small}`
 }
 
+/** What stands right below the verdict, since it may change what a reader makes of it. */
+export const cautions = (result: ContainerResult): readonly string[] => [
+  ...restartWords(result),
+  ...untriedWords(result),
+]
+
+function untriedWords({ hunt, verdict }: ContainerResult): readonly string[] {
+  const missed = Object.entries(hunt?.untried ?? {}).map(([service, kinds]) => `${kinds.join(', ')} of ${service}`)
+  if (verdict !== 'holds' || missed.length === 0) return []
+  return [`the hunt ended before it had tried: ${shortened(missed.join('; '), LONGEST)}`]
+}
+
 /** A line for each service that has ended by itself: that breaks no promise, and nobody would know of it otherwise. */
-export function restartWords({ hunt, trial }: ContainerResult): readonly string[] {
+function restartWords({ hunt, trial }: ContainerResult): readonly string[] {
   const isOfHunt = hunt !== undefined && hunt.found === undefined
   const within = isOfHunt ? ` in ${count(hunt.runs, 'run')}` : ''
   return Object.entries((isOfHunt ? hunt : trial).restarted ?? {}).map(

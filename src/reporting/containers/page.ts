@@ -3,7 +3,7 @@
 
 import type { VNode } from 'preact'
 import { renderToString } from 'preact-render-to-string'
-import type { ContainerResult, HuntedContainers } from '../../containers/trial/result.ts'
+import { type ContainerResult, type HuntedContainers, promisesOf } from '../../containers/trial/result.ts'
 import { VERDICT_WORDS } from '../headline.ts'
 import { drawDiagram } from '../html/diagram-drawing.ts'
 import { documentOf } from '../html/document.ts'
@@ -11,7 +11,7 @@ import { type Child, el } from '../html/element.ts'
 import { table, word } from '../html/judgement.ts'
 import { printable, shortened } from '../printable.ts'
 import { clock, count, spell } from '../time-words.ts'
-import { againWords, containerHeadline, restartWords } from './headline.ts'
+import { againWords, cautions, containerHeadline } from './headline.ts'
 import { pictureOf } from './picture.ts'
 import { type Row, storyOf } from './story.ts'
 import { shownRows } from './summary.ts'
@@ -37,7 +37,7 @@ function page(result: ContainerResult): VNode {
       {},
       el('span', { class: `badge ${verdict}` }, VERDICT_WORDS[verdict]),
       el('h1', {}, containerHeadline(result)),
-      ...restartWords(result).map((words) => el('p', {}, el('strong', {}, `${words}.`))),
+      ...cautions(result).map((words) => el('p', {}, el('strong', {}, `${words}.`))),
       el('div', { class: 'muted mono' }, id),
       again === undefined ? null : el('p', {}, again),
       section('See it again', el('div', { class: 'panel replay' }, el('pre', {}, replay))),
@@ -88,17 +88,17 @@ function storySection({ trial }: ContainerResult): VNode {
   )
 }
 
-function promisesSection({ trial: { judgement }, hunt }: ContainerResult): VNode | null {
+function promisesSection(result: ContainerResult): VNode | null {
   const words = {
     held: word('holds', '✔ holds'),
     violated: word('violated', '✘ violated'),
     'not-tried': word('unmet', '○ not tried'),
   }
-  const rows = judgement.promises.map(({ verdict, says, why }) => [
+  const rows = promisesOf(result).map(({ verdict, says, why }) => [
     words[verdict],
     el('div', {}, says, why === undefined ? null : el('div', { class: 'outcome' }, why)),
   ])
-  const goals = (hunt?.goals ?? judgement.goals).map(({ met, says }) => [
+  const goals = (result.hunt ?? result.trial.judgement).goals.map(({ met, says }) => [
     met ? word('met', '● seen') : word('unmet', '○ never seen'),
     says,
   ])

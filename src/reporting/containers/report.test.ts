@@ -211,3 +211,14 @@ test('services that do not come up leave a result, with what they printed', asyn
   expect(containerPage(stored)).toContain('Cannot find module')
   expect(containerPage(stored)).not.toMatch(/NaN|Infinity/)
 })
+
+test('a hunt that holds shows the promises of all its runs, and what it did not come to', async () => {
+  const promises = [{ id: 'exit: finally_other', says: 'the other one', verdict: 'held', cases: 1 }] as const
+  const hunt = { seed: 1, runs: 3, ended: 'time', faults: { cut: 2 }, refused: {}, goals: [], promises } as const
+  const result = { ...(await resultOf([])), hunt: { ...hunt, untried: { a: ['kill', 'hang'], b: ['kill'] } } }
+  const stored = parseContainerResult(formatContainerResult(result))
+  for (const shown of [containerSummary(stored, { colour: false }), containerPage(stored)]) {
+    expect(shown).toContain('the hunt ended before it had tried: kill, hang of a; kill of b')
+    expect(shown).toContain('the other one')
+  }
+})

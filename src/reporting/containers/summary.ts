@@ -2,11 +2,11 @@
 
 import { createColors } from 'picocolors'
 import { cutShortIn } from '../../containers/trial/events.ts'
-import type { ContainerResult } from '../../containers/trial/result.ts'
+import { type ContainerResult, promisesOf } from '../../containers/trial/result.ts'
 import { VERDICT_SIGNS, VERDICT_WORDS } from '../headline.ts'
 import { printableLine, shortened } from '../printable.ts'
 import { clock, count, spell } from '../time-words.ts'
-import { againWords, containerHeadline, restartWords } from './headline.ts'
+import { againWords, cautions, containerHeadline } from './headline.ts'
 import { type Row, storyOf } from './story.ts'
 
 type Colours = ReturnType<typeof createColors>
@@ -35,7 +35,7 @@ export function containerSummary(result: ContainerResult, { colour }: { readonly
   const blocks = [
     [
       `${colours.bold(sign)}  ${colours.bold(printableLine(containerHeadline(result)))}`,
-      ...restartWords(result).map((words) => colours.yellow(`! ${printableLine(words)}`)),
+      ...cautions(result).map((words) => colours.yellow(`! ${printableLine(words)}`)),
       colours.dim(printableLine(what.join(' · '))),
     ],
     again === undefined ? [] : [again],
@@ -74,16 +74,15 @@ function lines({ at, done, said, detail, bad }: Row, colours: Colours): readonly
   ]
 }
 
-function promiseLines({ trial, hunt }: ContainerResult, colours: Colours): readonly string[] {
-  const { promises, goals } = trial.judgement
+function promiseLines(result: ContainerResult, colours: Colours): readonly string[] {
   const signs = {
     held: colours.green(VERDICT_SIGNS.holds),
     violated: colours.red(VERDICT_SIGNS.violated),
     'not-tried': colours.dim('○'),
   }
-  const unmet = (hunt?.goals ?? goals).filter(({ met }) => !met)
+  const unmet = (result.hunt ?? result.trial.judgement).goals.filter(({ met }) => !met)
   return [
-    ...promises.map(({ verdict, says, why }) => {
+    ...promisesOf(result).map(({ verdict, says, why }) => {
       const because = why === undefined || verdict === 'held' ? '' : `  ${shortened(printableLine(why), LONGEST)}`
       return `  ${signs[verdict]} ${printableLine(says)}${colours.dim(because)}`
     }),
