@@ -3,7 +3,7 @@ import { scriptedRunner } from '../workload/workload-fixture.ts'
 import type { Trial } from './conductor.ts'
 import { huntContainers, type HuntOptions } from './hunt.ts'
 import type { StartSubject } from './ports.ts'
-import { endOf } from './schedule.ts'
+import { endOf, stops } from './schedule.ts'
 import { shop } from './shop-fixture.ts'
 
 const ENDINGS = ['eventually_a', 'eventually_b', 'finally_c', 'finally_d']
@@ -40,6 +40,16 @@ describe('what a hunt plays', () => {
       expect(Math.max(...steps.map(endOf))).toBeLessThan(13_500)
     },
   )
+
+  test.each([1, 2, 3])('each service has to start while the other one is away, seed %i', async (seed) => {
+    const lonely = (await hunted({ seed })).stormy.flatMap(({ schedule: { steps } }) => {
+      const away = steps.filter(({ fault }) => stops(fault) || fault.do === 'hang')
+      return steps.filter(
+        (one) => stops(one.fault) && away.some((other) => other.atMs < endOf(one) && endOf(other) > endOf(one) + 1_000),
+      )
+    })
+    expect(new Set(lonely.map(({ fault }) => fault.service))).toEqual(new Set(['a', 'b']))
+  })
 
   test('a later run is long enough for a longer time-out', async () => {
     const { steps } = await hunted({ longMs: 45_000, maxRuns: 9 })

@@ -2,6 +2,7 @@
 
 import type { ContainerFault } from '../contract.ts'
 import { endOf, type FaultSchedule, type FaultStep, inOrder } from './schedule.ts'
+import { placeOf } from './situations.ts'
 
 /** Shorter faults hit nothing for sure, and show a break less often. */
 const SHORTEST_MS = 500
@@ -57,12 +58,13 @@ function withLength(moved: FaultSchedule, { steps, lastsMs }: FaultSchedule): Fa
   return { ...moved, lastsMs: Math.max(AFTER_MS, Math.ceil((lastsMs - Math.max(0, saved)) / 1000) * 1000) }
 }
 
-/** None, one half, the other half, then all but one. */
+/** None, one of many that are alike, one half, the other half, then all but one. */
 function* withoutSome(steps: readonly FaultStep[]): Generator<readonly [string, readonly FaultStep[]]> {
   if (steps.length === 0) return
   yield ['none', []]
   const middle = Math.ceil(steps.length / 2)
   if (steps.length > 2) {
+    if (new Set(steps.map(({ fault }) => placeOf(fault))).size === 1) yield ['the last', steps.slice(-1)]
     yield ['first half', steps.slice(0, middle)]
     yield ['second half', steps.slice(middle)]
   }

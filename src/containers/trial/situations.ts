@@ -9,7 +9,7 @@ export type Situations = ReadonlyMap<string, number>
 
 /** What takes a service away breaks more than what hinders it, and a `restart` shows little that a `kill` does not. */
 const WORTH: Readonly<Record<ContainerFault['do'], number>> = {
-  ...{ kill: 4, hang: 2, cut: 2, restart: 1.5 },
+  ...{ kill: 4, hang: 3, cut: 2, restart: 1.5 },
   ...{ 'lose-packets': 2, slow: 2, narrow: 1, 'fill-disk': 1 },
 }
 
@@ -30,10 +30,11 @@ export function situationsOf({ steps }: FaultSchedule): Situations {
   const early = steps.filter(({ atMs, fault }) => atMs < WARM_MS && takesAway(fault))
   return new Map([
     ...early.map(({ fault }) => [`${fault.service} is away early`, 1.5] as const),
-    ...repeated.map(({ fault }) => [`${placeOf(fault)} often`, fault.do === 'kill' ? 7 : 1] as const),
+    ...repeated.map(({ fault }) => [`${placeOf(fault)} often`, fault.do === 'kill' ? 5 : 1] as const),
     ...warm.flatMap((step) => ofOne(step, aloneMs(step, steps))),
     // there are so many pairs that a heap of faults would always win
     ...pairs.map((pair) => [pair, 1 / Math.sqrt(pairs.length)] as const),
+    ...stopped.flatMap((step) => startsWithout(step, steps)).map((name) => [name, 3] as const),
     ...atOnce.map((many) => [`${many} are down`, 2] as const),
   ])
 }
@@ -58,6 +59,13 @@ function aloneMs(step: FaultStep, all: readonly FaultStep[]): number {
   const others = all.filter((other) => other !== step && takesAway(other.fault) && endOf(other) > step.atMs)
   return Math.min(endOf(step), ...others.map(({ atMs }) => atMs)) - step.atMs
 }
+
+/** `depends_on` orders only the first start, and programs come to rely on it. */
+const startsWithout = (step: FaultStep, all: readonly FaultStep[]): readonly string[] =>
+  all
+    .filter(({ fault }) => stops(fault) || fault.do === 'hang')
+    .filter((other) => other.atMs < endOf(step) && endOf(other) >= endOf(step) + RECOVERS_MS)
+    .map(({ fault }) => `${step.fault.service} starts without ${fault.service}`)
 
 function between(one: FaultStep, later: FaultStep): string | undefined {
   if (!takesAway(one.fault) || !takesAway(later.fault) || later.atMs > endOf(one) + RECOVERS_MS) return undefined

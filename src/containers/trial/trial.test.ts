@@ -5,6 +5,7 @@ import { faultScheduleOf } from './codec.ts'
 import { huntContainers, type HuntOptions } from './hunt.ts'
 import type { Subject } from './ports.ts'
 import { verdictOf, whyUndecided } from './result.ts'
+import { simplerThan } from './simpler.ts'
 import { bugOf, makeSmaller } from './smaller.ts'
 import { shop, type Shop } from './shop-fixture.ts'
 import { TriedFaults } from './tried-faults.ts'
@@ -182,6 +183,12 @@ describe('making small', () => {
     const { trial } = await small(shop({ refuses: ['kill', 'hang', 'slow'] }), 2)
     expect(trial.schedule.steps).toHaveLength(1)
     expect((await small(shop(), 4)).trial.schedule.steps).toHaveLength(1)
+  })
+
+  test('of one fault again and again, tries a single one before any half', () => {
+    const steps = ['1s', '3s', '5s', '7s'].map((at) => ({ ...cut, at }))
+    const proposed = [...simplerThan(faultScheduleOf({ ...head, steps }), ['a', 'b'])]
+    expect(proposed.slice(0, 3).map(({ schedule }) => schedule.steps.length)).toEqual([0, 1, 2])
   })
 
   test('hands over the smallest so far whenever it is stopped', async () => {
