@@ -4,6 +4,7 @@
 import fc from 'fast-check'
 import type { ContainerFault } from '../contract.ts'
 import { endOf, type FaultSchedule, type FaultStep, inOrder, RECOVERS_MS, servicesOf } from './schedule.ts'
+import { WARM_MS } from './situations.ts'
 
 type Kind = ContainerFault['do']
 
@@ -93,7 +94,11 @@ function faultOf({ fault, relation }: Link, before: ContainerFault | undefined):
 }
 
 function between(before: FaultStep | undefined, { relation, fault }: Link, untilMs: number): readonly [number, number] {
-  if (before === undefined || relation === 'apart') return [0, Math.max(0, untilMs - fault.forMs)]
+  if (before === undefined || relation === 'apart') {
+    const latest = Math.max(0, untilMs - fault.forMs)
+    // a long one has so little room that it would mostly begin before anything has happened
+    return [fault.forMs > latest ? Math.min(WARM_MS, latest) : 0, latest]
+  }
   if (relation === 'together') return [before.atMs, before.atMs]
   const end = endOf(before)
   return relation === 'during' ? [before.atMs, end] : [end, end + RECOVERS_MS]

@@ -51,6 +51,11 @@ describe('what a hunt plays', () => {
     expect(new Set(lonely.map(({ fault }) => fault.service))).toEqual(new Set(['a', 'b']))
   })
 
+  test.each([1, 2, 3])('a short one on more services still kills, hangs and cuts, seed %i', async (seed) => {
+    const { hunt } = await hunted({ seed, spared: [], maxRuns: 5 })
+    expect(Object.keys(hunt.faults)).toEqual(expect.arrayContaining(['kill', 'hang', 'cut']))
+  })
+
   test('a later run is long enough for a longer time-out', async () => {
     const { steps } = await hunted({ longMs: 45_000, maxRuns: 9 })
     expect(steps.some(({ fault }) => fault.forMs > 16_000)).toBe(true)

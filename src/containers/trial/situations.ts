@@ -9,14 +9,14 @@ export type Situations = ReadonlyMap<string, number>
 
 /** What takes a service away breaks more than what hinders it, and a `restart` shows little that a `kill` does not. */
 const WORTH: Readonly<Record<ContainerFault['do'], number>> = {
-  ...{ kill: 4, hang: 3, cut: 2, restart: 1.5 },
+  ...{ kill: 4, hang: 3, cut: 3, restart: 1.5 },
   ...{ 'lose-packets': 2, slow: 2, narrow: 1, 'fill-disk': 1 },
 }
 
 /** Time-outs and leases as people choose them, and a little more for somebody to act on their end. */
 const OUTLASTS_MS = [3_500, 7_000, 11_000, 17_000, 32_000]
 /** Before that, services have little to lose. */
-const WARM_MS = 1_000
+export const WARM_MS = 1_000
 const OFTEN = 5
 
 export function situationsOf({ steps }: FaultSchedule): Situations {
@@ -30,7 +30,7 @@ export function situationsOf({ steps }: FaultSchedule): Situations {
   const early = steps.filter(({ atMs, fault }) => atMs < WARM_MS && takesAway(fault))
   return new Map([
     ...early.map(({ fault }) => [`${fault.service} is away early`, 1.5] as const),
-    ...repeated.map(({ fault }) => [`${placeOf(fault)} often`, fault.do === 'kill' ? 5 : 1] as const),
+    ...repeated.map(({ fault }) => [`${placeOf(fault)} often`, fault.do === 'kill' ? 7 : 1] as const),
     ...warm.flatMap((step) => ofOne(step, aloneMs(step, steps))),
     // there are so many pairs that a heap of faults would always win
     ...pairs.map((pair) => [pair, 1 / Math.sqrt(pairs.length)] as const),
@@ -46,6 +46,8 @@ function ofOne({ fault }: FaultStep, alone: number): readonly (readonly [string,
   const place = placeOf(fault)
   const outlasted = takesAway(fault) ? OUTLASTS_MS.filter((ms) => alone >= ms) : []
   return [
+    // among many services, the kinds that are worth most would take all runs
+    [fault.do, 2 * WORTH[fault.do]],
     [place, worth / 2],
     [JSON.stringify({ ...fault, forMs: 0 }), 0.25],
     ...(alone > 0 ? [[`${place} alone`, worth / 2] as const] : []),
