@@ -1,7 +1,10 @@
+import type { EventOf } from '../../history/event.ts'
 import { BY_OPERATOR } from '../../machine/reboot.ts'
 import { machineOf } from '../../machine/topology.ts'
 import { clock } from '../history/clock.ts'
 import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
+import { eventsOf } from '../history/kinds.ts'
+import type { View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
 import { behind, pendingRelease } from './order.ts'
 
@@ -14,7 +17,7 @@ export const orderKept: Invariant = {
     const ordered = view.reboots.flatMap(({ machine, started }) => {
       const spec = machineOf(view.topology, machine)
       if (spec?.after === undefined || started.strategy === BY_OPERATOR) return []
-      const version = pendingRelease(view, machine, started.at - CLOCK_SLACK_MS)
+      const version = pendingRelease(view, machine, started.at - (hasOtherReason(view, started) ? CLOCK_SLACK_MS : 0))
       // another one may have been there when it asked who runs that, which may take a call
       const before = pendingRelease(view, machine, started.at - view.tuning.callTimeoutMs)
       return version === undefined ? [] : [{ spec, started, version, before: before ?? version }]
@@ -30,3 +33,9 @@ export const orderKept: Invariant = {
     })
   },
 }
+
+/** Whether it may have been about to reboot anyway when an update was installed: an operator had asked, or there was another one in this boot. */
+const hasOtherReason = (view: View, { machine, source, at }: EventOf<'reboot.started'>): boolean =>
+  eventsOf(view, 'reboot.asked').some(
+    (asked) => asked.machine === machine && asked.by === undefined && asked.at <= at,
+  ) || eventsOf(view, 'update.installed').some((other) => other.source === source && other.at <= at - CLOCK_SLACK_MS)
