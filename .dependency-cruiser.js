@@ -82,7 +82,7 @@ const rooms = [
   })),
   {
     room: 'schedule',
-    code: ['actions', 'faults', 'machine', 'updates', 'runtime/(?:json|meant|random)\\.ts'],
+    code: ['actions', 'faults', 'machine', 'updates', 'runtime/(?:json|meant|random)\\.ts', 'history/triggers\\.ts'],
     types: ['steps', 'history'],
     npm: ['fast-check', 'zod'],
     why: 'a schedule is data: it is drawn, shrunk and stored without being run',
@@ -129,7 +129,7 @@ const rooms = [
   {
     room: 'reporting',
     code: [
-      ...['history/codec\\.ts', 'schedule/(?:words|schedule|kinds|shortest)\\.ts', 'runtime/json\\.ts'],
+      ...['history/(?:codec|triggers)\\.ts', 'schedule/(?:words|schedule|kinds|shortest)\\.ts', 'runtime/json\\.ts'],
       ...['locksmith/semaphore\\.ts', 'machine/(?:topology|window|window-times)\\.ts'],
       ...['updates/version\\.ts', 'updates/server/(?:keys|instance-codec)\\.ts'],
       ...['updates/rollout/(?:catalogue|catalogue-codec|policy)\\.ts', 'updates/omaha/denial\\.ts'],
