@@ -101,7 +101,13 @@ export {
   txn,
   watch,
 } from './store/checked-calls.ts'
-export type { Compare, KeyValue, Txn, WatchMessage } from './store/contract.ts'
+export {
+  type Compare,
+  FAILURES as STORE_FAILURES,
+  type KeyValue,
+  type Txn,
+  type WatchMessage,
+} from './store/contract.ts'
 export { type NextBoot, nextBoot, type SlotTable } from './updates/boot/slots.ts'
 export * as disk from './updates/engine/checked-disk.ts'
 export * as omaha from './updates/engine/checked-omaha.ts'

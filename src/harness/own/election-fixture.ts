@@ -26,7 +26,9 @@ function* campaign(fence: Fence, afterMs: number): seatrial.Program<void> {
 }
 
 function* lead(fence: Fence, lease: string, term: number): seatrial.Program<void> {
-  while ((yield* leaseKeepAlive(lease)).kind === 'ok') {
+  for (;;) {
+    const kept = yield* leaseKeepAlive(lease)
+    if (kept.kind === 'fail' && kept.reason === seatrial.STORE_FAILURES.leaseNotFound) return
     yield* sleep(2_000)
     if (fence === 'read') {
       const read = yield* range({ key: LEADER })
