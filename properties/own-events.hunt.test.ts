@@ -2,23 +2,22 @@
 
 import { expect, test } from '@jest/globals'
 import { BATCH, Batches } from '../src/harness/draws.ts'
+import type { HuntOptions } from '../src/harness/hunt.ts'
 import { Aiming } from '../src/harness/own/aiming.ts'
 import { electing, termsInOrder } from '../src/harness/own/election-fixture.ts'
 import * as seatrial from '../src/index.ts'
+import { huntToTheEnd } from './hunts.ts'
 
 const { simWorld: world } = seatrial
 const DRAWN = { pace: 'quick', updates: 'never', fleet: 'never' } as const
 
-function hunted(platform: seatrial.Platform, maxRuns: number, options: Partial<seatrial.HuntOptions> = DRAWN) {
+function hunted(platform: seatrial.Platform, maxRuns: number, options: Partial<HuntOptions> = DRAWN) {
   const schedules: seatrial.Schedule[] = []
-  const hunt = seatrial.hunt({
-    ...{ world, platform, invariants: [termsInOrder], seed: 1, maxRuns, maxMs: Infinity, clock: () => 0, ...options },
+  const outcome = huntToTheEnd({
+    ...{ platform, invariants: [termsInOrder], seed: 1, maxRuns, ...options },
     onTried: ({ schedule }) => schedules.push(schedule),
   })
-  for (;;) {
-    const { done, value: outcome } = hunt.next()
-    if (done) return { outcome, schedules }
-  }
+  return { outcome, schedules }
 }
 
 const isAimed = ({ steps }: seatrial.Schedule) => steps.some(({ when }) => 'on' in when && when.on.startsWith('own:'))
