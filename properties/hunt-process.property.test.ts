@@ -4,7 +4,7 @@ import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, describe, expect, test } from '@jest/globals'
 import { violatedBy } from '../src/harness/judge.ts'
@@ -177,4 +177,21 @@ test.each([
     encoding: 'utf8',
   })
   expect(stderr).toContain('nothing of "no-fence" runs here (fleet), only the reference: no machine runs units')
+})
+
+test('a call that lacks its yield* is named, and nothing else is said', () => {
+  const lines = [
+    `import { put, reference } from '${relative(folder, path('../src/index.ts'))}'`,
+    `export default { ...reference, name: 'mine', *proveBoot(context: never) {`,
+    `put({ key: 'booted', value: '' })`,
+    'yield* reference.proveBoot(context) } }',
+  ]
+  writeFileSync(join(folder, 'mine.mts'), lines.join('\n'))
+  const typed = ['run', path('../scenarios/talk/tripledouble.json'), '--platform', './mine.mts', '--json']
+  const { stderr, status } = spawnSync(process.execPath, [path('../src/cli/main.ts'), ...typed], {
+    cwd: folder,
+    env: { ...process.env, NODE_OPTIONS: '', FORCE_COLOR: undefined, NO_COLOR: '1' },
+    encoding: 'utf8',
+  })
+  expect([status, stderr]).toEqual([0, 'untried  mine.mts:3: put(…) does nothing without yield*\n'])
 })

@@ -4,8 +4,10 @@ import { existsSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { isPlatform, mistakeIn, NO_PLATFORM } from '../harness/own/platform.ts'
+import { type Clusters, unusedPieces } from '../harness/own/unused-pieces.ts'
 import type { Platform } from '../machine/platform.ts'
 import { reference } from '../machine/reference.ts'
+import { configFileOf } from './config-file.ts'
 import { UsageError } from './exit.ts'
 import { checkedPieces } from '../harness/own/pieces.ts'
 import { guardProcess } from './subject.ts'
@@ -37,6 +39,16 @@ export async function loadPlatform(path: string | undefined): Promise<LoadedPlat
   const mistake = mistakeIn(loaded.default)
   if (mistake !== undefined) throw new UsageError(`${path}: ${mistake}`)
   return { platform: checkedPieces(loaded.default), module }
+}
+
+/** What of the platform, and of the faults and actions in the configuration, no trial on these clusters will run. */
+export async function untriedOf(
+  { platform, module }: LoadedPlatform,
+  clusters: readonly Clusters[],
+): Promise<readonly string[]> {
+  const own = [module, configFileOf('.')].filter((file) => file !== undefined)
+  const calls = own.length === 0 ? [] : (await import('./unyielded/unyielded.ts')).unyieldedCalls(own)
+  return [...unusedPieces(platform, clusters), ...calls]
 }
 
 /** Where a module awaits what never comes, Node would end this process without a word of it. */

@@ -1,7 +1,7 @@
 // Who writes into a folder. The operating system keeps the lock and frees it when its holder dies, however it dies. Node
 // has no call for that, but SQLite, which it brings, takes the right one on every system; nothing is stored in the file.
 
-import type { DatabaseSync } from 'node:sqlite'
+import { withoutWarning } from './experimental.ts'
 
 /** SQLite's SQLITE_BUSY. */
 const BUSY = 5
@@ -11,7 +11,10 @@ const BUSY = 5
  * @returns undefined where somebody else holds it
  */
 export function lockFile(path: string): Disposable | undefined {
-  const database = open(path)
+  const database = withoutWarning(() => {
+    const sqlite = process.getBuiltinModule('node:sqlite')
+    return new sqlite.DatabaseSync(path, { timeout: 0 })
+  })
   try {
     // Without a journal on the disk: there is nothing to take back.
     database.exec('PRAGMA journal_mode = MEMORY; BEGIN EXCLUSIVE')
@@ -21,16 +24,4 @@ export function lockFile(path: string): Disposable | undefined {
     throw error
   }
   return { [Symbol.dispose]: () => database.close() }
-}
-
-/** Opens the file without Node 22's warning that its SQLite is experimental, which is of no use to people. */
-function open(path: string): DatabaseSync {
-  const emitWarning = process.emitWarning.bind(process)
-  process.emitWarning = () => {}
-  try {
-    const sqlite = process.getBuiltinModule('node:sqlite')
-    return new sqlite.DatabaseSync(path, { timeout: 0 })
-  } finally {
-    process.emitWarning = emitWarning
-  }
 }

@@ -23,15 +23,14 @@ function taken(): readonly string[] {
 
 async function look({ path, clusters }: ToLoad): Promise<Loaded> {
   await import('../../index.ts')
-  const { unusedPieces } = await import('../../harness/own/unused-pieces.ts')
-  const { loadPlatform } = await import('../platforms.ts')
+  const { loadPlatform, untriedOf } = await import('../platforms.ts')
   const { ownPromises } = await import('../own-promises.ts')
   const { logToStandardError } = await import('../terminal.ts')
   logToStandardError()
   const seatrial = taken()
-  const { platform } = await loadPlatform(path)
+  const loaded = await loadPlatform(path)
   await ownPromises()
-  return { seatrial, platform: taken(), name: platform.name, untried: unusedPieces(platform, [clusters]) }
+  return { seatrial, platform: taken(), name: loaded.platform.name, untried: await untriedOf(loaded, [clusters]) }
 }
 
 const tell = (message: FingerprintMessage): void => parentPort?.postMessage(message)

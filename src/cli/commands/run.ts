@@ -2,7 +2,6 @@
 
 import { join } from 'node:path'
 import type { Command } from 'commander'
-import { unusedPieces } from '../../harness/own/unused-pieces.ts'
 import type { RunResult } from '../../reporting/result.ts'
 import type { Schedule } from '../../schedule/schedule.ts'
 import { withUnits } from '../../schedule/with-units.ts'
@@ -15,7 +14,7 @@ import { readSchedule } from '../files.ts'
 import { Interrupt } from '../interrupt.ts'
 import { notice } from '../notice.ts'
 import { ownPromises } from '../own-promises.ts'
-import { loadPlatform } from '../platforms.ts'
+import { loadPlatform, untriedOf } from '../platforms.ts'
 import { type RecordedRun, recordRun } from '../record-run.ts'
 import { runAt } from '../run-files.ts'
 import { show } from '../show.ts'
@@ -80,7 +79,7 @@ export async function runSchedule(
   const { world, platform: platformPath, out } = options
   tuneForTrials()
   const platform = await loadPlatform(platformPath)
-  for (const why of unusedPieces(platform.platform, [schedule])) notice('untried', why)
+  for (const why of await untriedOf(platform, [schedule])) notice('untried', why)
   using interrupt = new Interrupt()
   const line = progress(`running ${called} in ${world}`, options.json === true)
   try {

@@ -16,7 +16,6 @@ import { type Hit, Hunter, type HunterOptions, type Shrunk, type Timed } from '.
 import { everyOne } from '../../harness/small-scope/clusters.ts'
 import type { OwnPromises } from '../../harness/judge.ts'
 import { Aiming } from '../../harness/own/aiming.ts'
-import { unusedPieces } from '../../harness/own/unused-pieces.ts'
 import { causeOf } from '../../invariants/fingerprint.ts'
 import type { Schedule } from '../../schedule/schedule.ts'
 import { unitsBrought } from '../../schedule/with-units.ts'
@@ -24,7 +23,7 @@ import { simWorld } from '../../worlds/sim/sim-world.ts'
 import { UsageError } from '../exit.ts'
 import { ownPromises } from '../own-promises.ts'
 import { PlatformUnfit } from '../../worlds/platform-unfit.ts'
-import { loadPlatform } from '../platforms.ts'
+import { loadPlatform, untriedOf } from '../platforms.ts'
 import { hasOwnKinds } from '../../schedule/own-kinds.ts'
 import { boundedSim, guardProcess, straysHappen } from '../subject.ts'
 import { logToStandardError } from '../terminal.ts'
@@ -105,11 +104,12 @@ const clock = (): number => performance.now()
 
 async function work({ job, cells }: ThreadData): Promise<void> {
   const { platform: path, unitFiles, needNotRun, seed, maxMs, quiet, ...rest } = job
-  const [{ platform, promises }, code] = await withCode(async () => ({
+  const [loaded, code] = await withCode(async () => ({
     ...(await loadPlatform(path)),
     promises: await ownPromises(),
   }))
-  tell({ kind: 'loaded', platform: platform.name, code, untried: unusedPieces(platform, job.around ?? [job]) })
+  const { platform, promises } = loaded
+  tell({ kind: 'loaded', platform: platform.name, code, untried: await untriedOf(loaded, job.around ?? [job]) })
   const shared = new Shared(cells)
   let run = 0
   const units = unitFiles && ownUnits(unitFiles, needNotRun)
