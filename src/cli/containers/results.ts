@@ -11,6 +11,7 @@ import {
   type Verdict,
   verdictOf,
 } from '../../containers/trial/result.ts'
+import { isSimpler } from '../../containers/trial/simpler.ts'
 import { containerSummary } from '../../reporting/containers/summary.ts'
 import { count } from '../../reporting/time-words.ts'
 import { typed } from '../results.ts'
@@ -46,7 +47,7 @@ export async function conclude(trial: Trial, about: AboutRun, directory: Contain
   return result.verdict
 }
 
-function toldOf(
+export function toldOf(
   { runs, ended, faults, refused, checked, unchecked, goals, gone, restarted, untried, promises, found }: ContainerHunt,
   seed: number,
 ): HuntedContainers {
@@ -63,8 +64,9 @@ function toldOf(
     ...(restarted && { restarted }),
   }
   if (!found) return { ...told, untried, promises }
-  const { run, seen, of, from, runs: smaller } = found
-  return { ...told, found: { run, seen, of, fromSteps: from.steps.length, runs: smaller } }
+  const { run, seen, of, from, trial } = found
+  const smaller = isSimpler(trial.schedule, from)
+  return { ...told, found: { run, seen, of, fromSteps: from.steps.length, runs: found.runs, smaller } }
 }
 
 /** `run 12: 3 faults, holds` */

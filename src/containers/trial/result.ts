@@ -1,7 +1,7 @@
 // The versioned result of a run or a hunt on people's own containers: all that its reports need, and what a replay takes.
 
 import { z } from 'zod'
-import type { PromiseVerdict, WorkloadGoal } from '../workload/judge.ts'
+import { isOfDriver, type PromiseVerdict, type WorkloadGoal } from '../workload/judge.ts'
 import { faultScheduleOf, FaultScheduleInvalid, jsonOf, writtenSchedule } from './codec.ts'
 import { faultsIn, type Trial } from './conductor.ts'
 import type { EarlierRun } from './earlier.ts'
@@ -53,8 +53,10 @@ export interface HuntedContainers
     readonly seen: number
     readonly of: number
     readonly fromSteps: number
-    /** So many runs made it small. */
+    /** So many runs came after it, to make it small and to see it again. */
     readonly runs: number
+    /** Whether the schedule that is shown is simpler than the one that was drawn. Older results do not say. */
+    readonly smaller?: boolean
   }
 }
 
@@ -83,6 +85,10 @@ export function whyUndecided(trial: Trial, hunt?: Parameters<typeof verdictOf>[1
 /** Those that the verdict is about: of a hunt that holds, those of all its runs. */
 export const promisesOf = ({ verdict, hunt, trial }: ContainerResult): readonly PromiseVerdict[] =>
   (verdict === 'holds' ? hunt?.promises : undefined) ?? trial.judgement.promises
+
+/** It changes no verdict: a driver that checks for itself cannot be told from one that swallows every error. */
+export const hasNoCheck = (result: ContainerResult): boolean =>
+  result.verdict === 'holds' && promisesOf(result).every((promise) => promise.verdict !== 'held' || isOfDriver(promise))
 
 function whyNoFault({ events }: Trial): string {
   const cutShort = [...cutShortIn(events).values()]

@@ -96,7 +96,7 @@ function oneDigit(ms: number): number {
 }
 
 /** Fewer steps, then fewer services in cuts, then rounder times, then shorter ones. */
-function isSimpler(one: FaultSchedule, other: FaultSchedule): boolean {
+export function isSimpler(one: FaultSchedule, other: FaultSchedule): boolean {
   const [mine, theirs] = [costs(one), costs(other)]
   const index = mine.findIndex((cost, place) => cost !== theirs[place])
   return index !== -1 && (mine[index] ?? 0) < (theirs[index] ?? 0)

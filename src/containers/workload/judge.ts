@@ -84,6 +84,10 @@ export function goalsOf(runs: Iterable<Pick<WorkloadJudgement, 'goals'>>): reado
 
 export const endsWell = (command: string) => ({ id: `exit: ${command}`, says: `${command} ends with code 0` })
 
+/** It says no more than that a driver ends well. */
+export const isOfDriver = ({ id }: PromiseVerdict): boolean =>
+  ['parallel', 'serial', 'singleton'].includes(kindOf(/^exit: (.*)/.exec(id)?.[1] ?? '') ?? '')
+
 const notDrawn = (command: string): PromiseVerdict => ({
   ...endsWell(command),
   ...{ verdict: 'not-tried', cases: 0, why: 'another command ended this run: the seed chooses which' },

@@ -1,9 +1,10 @@
 // What came of a run or a hunt on people's own containers, in one sentence.
 
-import { faultsIn, suspectsOf } from '../../containers/trial/conductor.ts'
-import { type ContainerResult, promisesOf, whyUndecided } from '../../containers/trial/result.ts'
+import { brokenIn, faultsIn, suspectsOf } from '../../containers/trial/conductor.ts'
+import { type ContainerResult, hasNoCheck, promisesOf, whyUndecided } from '../../containers/trial/result.ts'
 import { faultWords } from '../../containers/trial/words.ts'
 import { durationText } from '../../containers/trial/duration.ts'
+import type { PromiseVerdict } from '../../containers/workload/judge.ts'
 import { shortened } from '../printable.ts'
 import { capital, count } from '../time-words.ts'
 
@@ -13,9 +14,9 @@ export function containerHeadline(result: ContainerResult): string {
   const { judgement } = result.trial
   switch (result.verdict) {
     case 'violated': {
-      const [broken] = judgement.promises.filter(({ verdict }) => verdict === 'violated')
+      const [broken, ...others] = brokenIn(result.trial)
       const what = broken === undefined ? 'a promise breaks' : brokenWords(broken)
-      return shortened(capital(`${whenWords(result, broken?.at)}${what}.`), LONGEST)
+      return shortened(capital(`${whenWords(result, broken?.at)}${what}.`), LONGEST) + alsoWords(others)
     }
     case 'harness-fault':
       return `The trial says nothing about the services: ${shortened(judgement.unready ?? 'it failed', LONGEST)}.`
@@ -30,7 +31,8 @@ export function containerHeadline(result: ContainerResult): string {
       const through = result.hunt
         ? `${count(result.hunt.runs, 'run')} with ${count(faults, 'fault')}`
         : count(faultsIn(result.trial), 'fault')
-      return `${count(held, 'promise holds', 'promises hold')}, through ${through}${but}${shortened(gone, LONGEST)}.`
+      const unjudged = hasNoCheck(result) ? ', but no check has judged the services' : ''
+      return `${count(held, 'promise holds', 'promises hold')}, through ${through}${unjudged}${but}${shortened(gone, LONGEST)}.`
     }
   }
 }
@@ -40,6 +42,17 @@ const OF_A_PROGRAM = /^(?:exit|service): /
 /** `finally_count ended with code 1: counted 4`, and of an assertion what it says. */
 const brokenWords = ({ id, says, why = 'it broke' }: { id: string; says: string; why?: string }): string =>
   OF_A_PROGRAM.test(id) ? `${id.replace(OF_A_PROGRAM, '')} ${why}` : `"${says}" is broken: ${why}`
+
+/** A service that stays away is judged last, and is often why the rest broke: so it is named, and the rest is counted. */
+function alsoWords(others: readonly PromiseVerdict[]): string {
+  const away = others.filter(({ id }) => id.startsWith('service: ')).map(brokenWords)
+  const more = others.length - away.length
+  const all = more === 0 ? away : [...away, `${count(more, 'more promise')} broke`]
+  return all.length === 0 ? '' : shortened(` Also, ${all.join('; ')}.`, LONGEST)
+}
+
+const NO_CHECK =
+  'only drivers were judged, and one that swallows errors ends well whatever happens: let an eventually_ or finally_ command check what is left'
 
 function whenWords({ trial }: ContainerResult, brokenAt: number | undefined): string {
   const steps = suspectsOf(trial, brokenAt)
@@ -53,18 +66,23 @@ function whenWords({ trial }: ContainerResult, brokenAt: number | undefined): st
 export function againWords({ hunt, trial }: ContainerResult): string | undefined {
   const found = hunt?.found
   if (!found) return undefined
-  const { seen, of, fromSteps, runs, run } = found
+  const { seen, of, fromSteps, runs, run, smaller } = found
   const again =
     of === 1
       ? 'It was seen once, and there was no time to try again.'
       : `It showed in ${seen} of ${of} runs of this schedule.`
   const from = fromSteps > trial.schedule.steps.length ? ` from ${count(fromSteps, 'fault')}` : ''
-  const small = runs === 0 ? '' : ` Made small${from} in ${count(runs, 'run')}.`
+  const outcome =
+    smaller === false
+      ? ` Nothing smaller came of ${count(runs, 'more run')}.`
+      : ` Made small${from} in ${count(runs, 'run')}.`
+  const small = runs === 0 ? '' : outcome
   return `${again} Found in run ${run} of the hunt.${small}`
 }
 
 /** What stands right below the verdict, since it may change what a reader makes of it. */
 export const cautions = (result: ContainerResult): readonly string[] => [
+  ...(hasNoCheck(result) ? [NO_CHECK] : []),
   ...restartWords(result),
   ...untriedWords(result),
 ]
