@@ -4,7 +4,8 @@
 
 import { Argument, Command, CommanderError, InvalidArgumentError, Option } from 'commander'
 import { ASKED, completionOf, type Shell, SHELLS } from './completion/scripts.ts'
-import { EXIT, explain, type ExitCode } from './exit.ts'
+import { EXIT, type ExitCode } from './exit.ts'
+import { tellFailure } from './failure.ts'
 import { tellOfRepeats } from './given-twice.ts'
 import { Interrupted } from './interrupt.ts'
 import { keepOutputForResults, logToStandardError, paint, print, standardOutput, warn } from './terminal.ts'
@@ -70,6 +71,7 @@ async function build(
       tellOfRepeats(command, (line) => warn(`${paint.yellow('left out')} ${line}`)),
     )
     .hook('preAction', (_, command) => {
+      wantsJson = command.getOptionValue('json') === true
       if (['json', 'format'].some((name) => command.getOptionValue(name) !== undefined)) keepOutputForResults()
     })
   const ending =
@@ -247,6 +249,7 @@ async function build(
   return [program, taken]
 }
 
+let wantsJson = false
 async function main(): Promise<ExitCode> {
   let code: ExitCode = EXIT.holds
   try {
@@ -260,9 +263,7 @@ async function main(): Promise<ExitCode> {
   } catch (error) {
     if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT.holds : EXIT.usage
     if (error instanceof Interrupted) return EXIT.interrupted
-    const { exit, text } = explain(error)
-    warn(`${paint.red('seatrial:')} ${text}`)
-    return exit
+    return tellFailure(error, wantsJson)
   }
   return code
 }
@@ -280,7 +281,7 @@ standardOutput.on('error', (error) => {
 // Node would end with 1, which says that a promise was broken
 process.on('uncaughtException', (error) => {
   if (process.listenerCount('uncaughtException') > 1) return // a trial takes it for its platform's
-  warn(`${paint.red('seatrial:')} ${explain(error).text}`)
+  tellFailure(error, wantsJson)
   process.exit(EXIT['harness-fault'])
 })
 // a verdict that was never written, or never reached, must not pass for one that holds

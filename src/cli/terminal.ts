@@ -23,7 +23,11 @@ export function keepOutputForResults(): void {
   syncBuiltinESMExports() // for whoever imports it by name
 }
 
+let printed = false
+export const hasPrinted = (): boolean => printed
+
 export const print = (text = ''): void => {
+  printed = true
   standardOutput.write(`${text}\n`)
 }
 
