@@ -26,6 +26,12 @@ describe("the machine image's plan", () => {
     expect(files.filter(({ content }) => content.includes("from '@jest/globals'"))).toEqual([])
   })
 
+  test("has what a platform imports as 'seatrial', also where it is made from a checkout", async () => {
+    const files = new Map((await planMachine()).files.map(({ path, content }) => [`./${path}`, content.toString()]))
+    const { exports } = JSON.parse(files.get('./package.json')!) as { exports: { '.': { default: string } } }
+    expect(files.has(exports['.'].default)).toBe(true)
+  })
+
   test.each([
     'src/runtime/live.test.ts',
     'src/store/store-fixture.ts',

@@ -19,7 +19,10 @@ export async function sourceFiles(root: PackageRoot): Promise<readonly SourceFil
     .map((entry) => relative(root.folder, join(entry.parentPath, entry.name)).split(sep).join('/'))
     .filter((path) => isProgram(path) && !isForTests(path))
   const files = paths.map(async (path) => ({ path, content: await readFile(join(root.folder, path)) }))
-  const { name, version, type, imports, exports } = readManifest(root.folder)
+  const { name, version, type, imports, exports: built } = readManifest(root.folder)
+  // a platform imports 'seatrial', and the image of a checkout has nothing that was built
+  const exports =
+    root.code === 'src' ? { '.': { default: './src/index.ts' }, './package.json': './package.json' } : built
   const manifest = {
     path: 'package.json',
     content: Buffer.from(JSON.stringify({ name, version, type, imports, exports })),
