@@ -27,9 +27,22 @@ export interface ReadOptions {
 }
 
 /** @throws ComposeInvalid in one line that begins with file and line */
-export function readProject({ paths, files, variables: given, profiles = [] }: ReadOptions): Project {
-  const folder = files.resolve(paths[0], '..')
+export function readProject(options: ReadOptions): Project {
   const notes = new Set<string>()
+  try {
+    return projectOf(options, notes)
+  } catch (error) {
+    // the notes are never printed then, and one about the same line may be the cause: a variable that is not set
+    if (error instanceof ComposeInvalid) {
+      const place = `${error.place}: `
+      for (const note of notes) if (note.startsWith(place)) error.message += ` (${note.slice(place.length)})`
+    }
+    throw error
+  }
+}
+
+function projectOf({ paths, files, variables: given, profiles = [] }: ReadOptions, notes: Set<string>): Project {
+  const folder = files.resolve(paths[0], '..')
   const keep: Context['note'] = ({ source, line }, text) => void notes.add(`${source.file}, line ${line}: ${text}`)
   const found = variablesIn(envFilesOf(folder, given, files), given, { files, note: keep })
   const folderName = folder.split(/[\\/]/).findLast((part) => part !== '') ?? ''

@@ -22,7 +22,10 @@ export function serviceOf(name: string, field: Field, root: Field, context: Cont
   const flag = (key: string): boolean => field.get(key)?.flag() ?? false
   const texts = (key: string): readonly string[] => field.get(key)?.texts() ?? []
   const build = buildOf(field.get('build'), context)
-  const image = text('image')
+  const image = text('image') || undefined
+  // what is left of a name where a variable in it is empty
+  if (image ? /^[/:]|\/[/:]|[/:@]$/.test(image) : !build)
+    field.get('image')?.fail('the name of an image, such as redis:7')
   if (!image && !build) field.fail('one with an image, or with a build')
   const limits = field.get('deploy')?.get('resources')?.get('limits')
   return {

@@ -43,10 +43,14 @@ export const having = (tree: Tree, key: string, value: Tree): Tree =>
 export class ComposeInvalid extends Error {
   override readonly name = 'ComposeInvalid'
   readonly code = 'COMPOSE_INVALID'
+  /** As the message begins. */
+  readonly place: string
 
   /** @param place a file whose lines do not matter, or a line */
   constructor(place: Place | string, why: string) {
-    super(`${typeof place === 'string' ? place : `${place.source.file}, line ${place.line}`}: ${why}`)
+    const at = typeof place === 'string' ? place : `${place.source.file}, line ${place.line}`
+    super(`${at}: ${why}`)
+    this.place = at
   }
 }
 

@@ -91,3 +91,15 @@ test('other files than .env may be named, or none', () => {
 test('a variable is not set though every object has its name', () => {
   expect(service('environment: [constructor, "A=${toString:-a}$valueOf"]')?.environment).toEqual({ A: 'a' })
 })
+
+test.each([
+  ['${IMAGE}', /web.image is "", expected the name of an image.*variable IMAGE is not set/],
+  ['app:${TAG}', /web.image is "app:", expected the name of an image.*variable TAG is not set/],
+  ['${REGISTRY}/app', /web.image is "\/app", .*variable REGISTRY is not set/],
+  [
+    'app\n    user: ${OTHER}\n    scale: ${N}',
+    /web.scale is "", expected a whole number \(the variable N is not set[^(]*$/,
+  ],
+])('a value that is refused names the variable that it lacks: %j', (image, why) => {
+  expect(() => read({ '/shop/compose.yaml': `services:\n  web:\n    image: ${image}` })).toThrow(why)
+})
