@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from '@jest/globals'
@@ -16,6 +16,10 @@ writeFileSync(slip, 'seatrial: container-schedule\nversion: 1\nsteps:\n  - { at:
 
 const shop = join(folder, 'shop.yaml')
 writeFileSync(shop, 'services: { web: { image: w }, db: { image: d, scale: 2 } }')
+
+const untidy = mkdtempSync(join(folder, 'helper_'))
+mkdirSync(join(untidy, 'main'))
+for (const name of ['anytime_a', 'finally_b']) writeFileSync(join(untidy, 'main', name), '')
 
 const compose = ['compose.yaml']
 const tried = { compose, workload: 'test' }
@@ -54,6 +58,11 @@ test.each<[string, () => unknown, RegExp]>([
     'a folder without commands',
     () => runContainersCommand(undefined, { compose: [shop], workload: folder }, typed()),
     /^the workload has nothing to run on the services/,
+  ],
+  [
+    'more than one command that cannot start',
+    () => runContainersCommand(undefined, { compose: [shop], workload: untidy }, typed()),
+    /anytime_a is empty; main\/finally_b is empty$/,
   ],
   [
     'a slip in the schedule',

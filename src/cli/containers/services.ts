@@ -135,7 +135,9 @@ export async function toldPlainly<T>(file: string | undefined, work: () => T | P
     return await work()
   } catch (error) {
     if (!(error instanceof Error) || !THEIRS.some((kind) => error instanceof kind)) throw error
-    throw new UsageError(file === undefined ? error.message : `${file}: ${error.message}`, { cause: error })
+    const isList = error instanceof CannotDo || error instanceof WorkloadInvalid
+    const why = isList ? error.message.replaceAll('\n', '; ') : error.message
+    throw new UsageError(file === undefined ? why : `${file}: ${why}`, { cause: error })
   }
 }
 

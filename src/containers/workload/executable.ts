@@ -2,7 +2,7 @@
 // is about another file, or about none.
 
 import { CannotDo } from '../contract.ts'
-import { kindOf } from './template.ts'
+import { HELPER, kindOf, slipIn } from './template.ts'
 
 export interface CommandFile {
   readonly name: string
@@ -15,17 +15,39 @@ export interface CommandFile {
 /** How much of a file tells. */
 export const HEAD_BYTES = 256
 
+/** What editors, merges and downloads leave beside a file. An old copy of a check would be drawn in its place. */
+const LEFT_BESIDE = /(?:~|\.(?:bak|orig|rej)|:Zone\.Identifier)$/
+
+const CHECKS = ['anytime', 'eventually', 'finally'] as const
+
+/** For where the system says "no such file" of a program that was seen to be there. */
+export const NO_INTERPRETER =
+  'what runs it is missing: the program that its first line names, or the C library that it was compiled for'
+
 /**
  * The executables of a folder; where it has no command itself, those of the folders in it.
- * @param files named from the folder
+ * @param all named from the folder
  * @throws CannotDo when a command could not be started
  */
-export function executablesAmong(files: readonly CommandFile[]): readonly string[] {
+export function executablesAmong(all: readonly CommandFile[]): readonly string[] {
+  const files = all.filter(({ name }) => !LEFT_BESIDE.test(name))
   const own = files.filter(({ name }) => !name.includes('/'))
   const there = own.some(({ name }) => kindOf(name)) ? own : files
   const problems = there.flatMap((file) => whyNotStarted(file) ?? [])
+  if (!there.some(isCheck)) problems.push(...files.flatMap((file) => whyPassedOver(file) ?? []))
   if (problems.length > 0) throw new CannotDo(problems.join('\n'))
   return there.flatMap(({ name, executable }) => (executable ? [name] : []))
+}
+
+const isCheck = ({ name }: CommandFile): boolean => CHECKS.some((kind) => kind === kindOf(name))
+
+/** Of a workload without a check: one that was meant to be its check. Beside another it may have been put aside on purpose. */
+function whyPassedOver(file: CommandFile): string | undefined {
+  const { name, executable, head } = file
+  const isProgram = executable || SHEBANG.every((byte, at) => head?.[at] === byte)
+  if (!isProgram || name.startsWith(HELPER)) return undefined
+  if (!isCheck(file)) return slipIn(name, CHECKS)
+  return `${name} never runs: put it beside the other commands, or call its folder ${HELPER}… if it is not to`
 }
 
 /** @returns why not; undefined: nothing speaks against it, or it is no command */
@@ -36,7 +58,8 @@ function whyNotStarted({ name, executable, head }: CommandFile): string | undefi
   return executable ? undefined : `${name} is not executable: chmod +x ${name}`
 }
 
-function whyNotRead(head: Uint8Array): string | undefined {
+/** @returns what goes on after its name; undefined: nothing in how it begins speaks against it */
+export function whyNotRead(head: Uint8Array): string | undefined {
   const [one, two, three] = head
   if (one === undefined) return 'is empty'
   if ((one === 0xff && two === 0xfe) || (one === 0xfe && two === 0xff)) return 'is saved as UTF-16: save it as UTF-8'

@@ -19,7 +19,7 @@ export type CommandKind = keyof typeof PREFIXES
 const KINDS = Object.keys(PREFIXES) as readonly CommandKind[]
 
 /** Files and folders that commands share. */
-const HELPER = 'helper_'
+export const HELPER = 'helper_'
 
 /** The names of the commands of each kind, sorted. */
 export type Template = Readonly<Record<CommandKind, readonly string[]>>
@@ -54,11 +54,11 @@ export function readTemplate(names: readonly string[]): Template {
 }
 
 /** Where a file never runs, and was meant to: a check that is passed over would make a run green. */
-function slipIn(path: string): string | undefined {
+export function slipIn(path: string, kinds: readonly CommandKind[] = KINDS): string | undefined {
   const name = path.slice(path.lastIndexOf('/') + 1)
   if (kindOf(name)) return undefined
   const words = name.toLowerCase().split(/[-\s._]/)
-  for (const prefix of Object.values(PREFIXES)) {
+  for (const prefix of kinds.map((kind) => PREFIXES[kind])) {
     const meant = prefix.split('_').slice(0, -1)
     const typed = words.slice(0, meant.length).join('_')
     const isMeant = `${typed}_` === prefix || closestName(typed, [meant.join('_')]) !== undefined

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process'
 import { watch } from 'node:fs'
-import { chmod, mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { chmod, mkdir, mkdtemp, rm, symlink, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from '@jest/globals'
@@ -118,5 +118,12 @@ test('says why a command cannot be started, as people save them', async () => {
     ].join('\n'),
   )
   await save('finally_a', '#!/no/such/python\n')
-  await expect(commands.run('finally_a', never)).rejects.toThrow('finally_a cannot be started')
+  await expect(commands.run('finally_a', never)).rejects.toThrow(/^finally_a cannot be started: .*its first line names/)
+})
+
+test('a command that is a link to nothing is not passed over, while the lock of an editor is', async () => {
+  await symlink('nowhere', join(folder, '.#finally_a'))
+  expect(await commands.list()).toEqual([])
+  await symlink('nowhere', join(folder, 'finally_a'))
+  await expect(commands.list()).rejects.toThrow(/^finally_a is a link that leads nowhere$/)
 })

@@ -1,13 +1,19 @@
 // Runs the commands of a test template on this host.
 
 import { spawn } from 'node:child_process'
-import { constants, statSync } from 'node:fs'
+import { constants, existsSync, statSync } from 'node:fs'
 import { access, mkdtemp, open, readdir, readFile, rm, stat } from 'node:fs/promises'
 import { constants as system, tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { CannotDo, type CommandRunner, type Ended } from '../../../containers/contract.ts'
-import { type CommandFile, executablesAmong, HEAD_BYTES } from '../../../containers/workload/executable.ts'
+import {
+  type CommandFile,
+  executablesAmong,
+  HEAD_BYTES,
+  NO_INTERPRETER,
+} from '../../../containers/workload/executable.ts'
 import { SDK_OUTPUT } from '../../../containers/workload/sdk-output.ts'
+import { HELPER, kindOf } from '../../../containers/workload/template.ts'
 import { codeOf, oneLine } from '../engine/errors.ts'
 import { OutputTail } from './output-tail.ts'
 import { SdkFolder } from './sdk-entries.ts'
@@ -62,7 +68,10 @@ export class HostCommands implements CommandRunner, AsyncDisposable {
       for (const stream of [child.stdout, child.stderr]) stream.on('data', (piece: Buffer) => output.add(piece))
       signal.addEventListener('abort', stopAll, { once: true })
       if (signal.aborted) stopAll()
-      child.once('error', (error) => reject(new CannotDo(`${name} cannot be started: ${oneLine(error)}`)))
+      child.once('error', (error) => {
+        const lacksAnother = codeOf(error) === 'ENOENT' && existsSync(join(this.#folder, name))
+        reject(new CannotDo(`${name} cannot be started: ${lacksAnother ? NO_INTERPRETER : oneLine(error)}`))
+      })
       let wasStopped = false
       child.once('exit', () => {
         wasStopped = signal.aborted
@@ -107,6 +116,7 @@ export class HostCommands implements CommandRunner, AsyncDisposable {
       )
       return found.flatMap((file) => file ?? [])
     } catch (error) {
+      if (error instanceof CannotDo) throw error
       if (codeOf(error) === 'ENOENT') throw new CannotDo(`the workload ${this.#folder} is not there`)
       throw new CannotDo(`the workload ${this.#folder} cannot be read: ${oneLine(error)}`)
     }
@@ -120,9 +130,10 @@ const within = (folder: string, name: string): Promise<readonly string[]> =>
     () => [],
   )
 
-/** @returns undefined: a folder, or a link that leads nowhere, as editors leave them */
+/** @returns undefined: a folder, or a link that leads nowhere, as editors leave them @throws CannotDo where that is a command */
 async function fileAt(path: string, name: string): Promise<CommandFile | undefined> {
   const found = await stat(path).catch(() => undefined)
+  if (!found && kindOf(name) && !name.startsWith(HELPER)) throw new CannotDo(`${name} is a link that leads nowhere`)
   if (found?.isFile() !== true) return undefined
   const may = (mode: number): Promise<boolean> => access(path, mode).then(...YES_OR_NO)
   return {

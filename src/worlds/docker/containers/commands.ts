@@ -8,6 +8,7 @@ import { executablesAmong } from '../../../containers/workload/executable.ts'
 import { SDK_OUTPUT } from '../../../containers/workload/sdk-output.ts'
 import { oneLine, statusOf } from '../engine/errors.ts'
 import { filesIn } from './container-files.ts'
+import { execHint } from './exec-hint.ts'
 import { COMMAND_MARK, type CommandKiller } from './kill-commands.ts'
 import { OutputTail } from './output-tail.ts'
 import { SdkFile } from './sdk-file.ts'
@@ -66,7 +67,7 @@ export class ContainerCommands implements CommandRunner {
     const isDoubtful = code === null || DOUBTFUL.includes(code) || refused !== undefined
     if (isDoubtful && (await this.#hasEnded(before))) return { code: undefined, output: text }
     if (refused === undefined) return { code: code ?? undefined, output: text }
-    throw new CannotDo(`${name} cannot be started: ${oneLine(text.slice(refused.length))}`)
+    throw new CannotDo(`${name} cannot be started: ${oneLine(text.slice(refused.length))}${execHint(text)}`)
   }
 
   readAssertions(): Promise<readonly string[]> {

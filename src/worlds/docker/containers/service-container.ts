@@ -9,6 +9,7 @@ import { oneLine } from '../engine/errors.ts'
 import { linesOf } from '../machines/container.ts'
 import { TAR_END, tarEntries } from '../updates/tar-file.ts'
 import { HealthProbe } from './health-probe.ts'
+import { execHint } from './exec-hint.ts'
 import { bothEnds } from './log-ends.ts'
 import { EMPTY_SDK_FILES } from './sdk-file.ts'
 import { ageing, endOf, GIVE_UP_MS, hasEnded, howItEnded, type Inspected, unhealthy } from './service-end.ts'
@@ -250,12 +251,16 @@ export class ServiceContainer {
   }
 
   #refused(error: unknown): never {
-    throw new ServiceFailed(this.copy.name, `${oneLine(error)} (${this.copy.service.at})`, error)
+    throw new ServiceFailed(
+      this.copy.name,
+      `${oneLine(error)}${execHint(oneLine(error))} (${this.copy.service.at})`,
+      error,
+    )
   }
 
   async #withLog(why: string): Promise<ServiceFailed> {
     const log = bothEnds(await this.wholeLog())
-    return this.#failure(log === '' ? `${why}, and has printed nothing` : why, log)
+    return this.#failure(log === '' ? `${why}, and has printed nothing` : why + execHint(log), log)
   }
 
   #failure(why: string, log = ''): ServiceFailed {

@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs'
 import { basename, dirname, resolve } from 'node:path'
 import type { ContainerCreateOptions } from 'dockerode'
 import type Dockerode from 'dockerode'
+import { HEAD_BYTES, whyNotRead } from '../../../containers/workload/executable.ts'
 import type { ServerProgram } from '../../../machine/platform.ts'
 import { PlatformUnfit } from '../../platform-unfit.ts'
 import { oneLine } from '../engine/errors.ts'
@@ -54,7 +55,7 @@ export function theirProgram(
   const entries = [
     ...(program === undefined || inside === undefined
       ? []
-      : [{ path: inside.slice(1), content: read(seenFrom(module, program), what), mode: 0o755 }]),
+      : [{ path: inside.slice(1), content: startable(program, read(seenFrom(module, program), what)), mode: 0o755 }]),
     ...Object.entries(files).map(([path, text]) => ({ path: path.replace(/^\//, ''), content: Buffer.from(text) })),
   ]
   return {
@@ -73,6 +74,14 @@ export function theirProgram(
 /** A path as the platform's module sees it; without a module, as this process does. */
 export const seenFrom = (module: string | undefined, path: string): string =>
   resolve(module === undefined ? '.' : dirname(module), path)
+
+function startable(program: string, content: Buffer): Buffer {
+  const head = content.subarray(0, HEAD_BYTES)
+  // after an option, as of `env -S` or `perl -w`, a Windows line end may do no harm
+  const why = /^#!.* -/.test(head.toString()) ? undefined : whyNotRead(head)
+  if (why !== undefined) throw new PlatformUnfit(`${program} ${why}`)
+  return content
+}
 
 function read(path: string, what: string): Buffer {
   try {
