@@ -39,6 +39,8 @@ export async function isPresent(engine: Engine, name: string): Promise<boolean> 
     return true
   } catch (error) {
     if (statusOf(error) === 404) return false
+    // no image can have such a name, and the pull says why
+    if (statusOf(error) === 400) return false
     throw error
   }
 }
