@@ -9,13 +9,13 @@ import { sweepLater } from './sweeper.ts'
 
 export type WorldName = 'sim' | 'docker'
 
-/** What containers report before a trial begins. The simulation has nothing to report. */
-export type WorldOptions = Pick<DockerWorldOptions, 'onProgress' | 'onAddresses'>
+/** What containers report beside a trial's history. The simulation has nothing to report. */
+export type WorldOptions = Pick<DockerWorldOptions, 'onProgress' | 'onAddresses' | 'onPrinted'>
 
 export async function openWorld(
   name: WorldName,
   { module }: LoadedPlatform,
-  { onProgress, onAddresses }: WorldOptions,
+  { onProgress, onAddresses, onPrinted }: WorldOptions,
 ): Promise<World & AsyncDisposable> {
   if (name === 'sim')
     return {
@@ -26,6 +26,7 @@ export async function openWorld(
   return dockerWorld({
     ...(onProgress && { onProgress }),
     ...(onAddresses && { onAddresses }),
+    ...(onPrinted && { onPrinted }),
     ...(module !== undefined && { platformModule: module }),
     onLeft: sweepLater,
     sweepsAfterwards: true, // the verdict is on the disk before that, which somebody may not wait for

@@ -17,11 +17,13 @@ import { ownPromises } from '../own-promises.ts'
 import { loadPlatform, untriedOf } from '../platforms.ts'
 import { type RecordedRun, recordRun } from '../record-run.ts'
 import { runAt } from '../run-files.ts'
+import { serverLogLines } from '../server-logs.ts'
 import { show } from '../show.ts'
 import { refuseTypos } from '../slips.ts'
 import { promiseLacking } from '../stored-head.ts'
 import { otherPlatform } from '../stored-run.ts'
 import { progress } from '../progress.ts'
+import { warn } from '../terminal.ts'
 import { WITH_FLEET } from '../topologies.ts'
 import { warnOfUnexpected } from '../unexpected.ts'
 import { readUnits } from '../units-folder.ts'
@@ -82,13 +84,18 @@ export async function runSchedule(
   for (const why of await untriedOf(platform, [schedule])) notice('untried', why)
   using interrupt = new Interrupt()
   const line = progress(`running ${called} in ${world}`, options.json === true)
+  const logs = new Map<string, readonly string[]>()
   try {
-    return await recordRun({
+    const recorded = await recordRun({
       ...{ schedule, world, platform, platformPath, out, ...find },
       called: called.replace(/^.*[\\/]/, '').replace(/\.json$/, ''),
       signal: interrupt.signal,
       onProgress: (text) => line.say(text),
+      onPrinted: (program, lines) => void logs.set(program, lines),
     })
+    line.stop()
+    for (const text of serverLogLines(logs, recorded.result.judgement.verdict)) warn(text)
+    return recorded
   } catch (error) {
     // as in a hunt: the simulation has refused it before anything was started
     throw world === 'sim' && error instanceof PlatformUnfit ? new UsageError(error.message, { cause: error }) : error

@@ -40,6 +40,7 @@ import { runLabels } from './cleanup/run-labels.ts'
 import type { SupportPods } from './trial/support-servers.ts'
 import { TrialRun } from './trial/trial-run.ts'
 import { withSignal } from './images/registry.ts'
+import { tellPrinted } from './theirs/printed.ts'
 import { ensureTheirImage } from './theirs/program.ts'
 import { Releases } from './updates/releases.ts'
 
@@ -50,6 +51,8 @@ export interface DockerWorldOptions {
   readonly onProgress?: (line: string) => void
   /** Told where everything is reached, once that is known: before the first machine has power. */
   readonly onAddresses?: (addresses: Addresses) => void
+  /** Told at the end of a trial what each server in the platform's `programs` printed last. */
+  readonly onPrinted?: (program: string, lines: readonly string[]) => void
   /**
    * Told when what a run made could not be taken away, and why: the engine is gone, and has not come back for ten seconds.
    * The next run takes it away; absent: the process warns.
@@ -93,7 +96,7 @@ const warnOfLeft = (why: string): void =>
  */
 async function runTrial(
   trial: Trial,
-  { platformModule, onProgress = () => {}, onAddresses, onLeft = warnOfLeft }: DockerWorldOptions,
+  { platformModule, onProgress = () => {}, onAddresses, onPrinted, onLeft = warnOfLeft }: DockerWorldOptions,
   signal: AbortSignal,
   onRecorded: (recording: Recording) => void,
 ): Promise<Recording> {
@@ -156,6 +159,7 @@ async function runTrial(
     onProgress(`${pods.size} machines stand ready after ${Date.now() - epochMs} ms`)
     await using run = new TrialRun({ trial, calls: engine.calls, pods, servers, epochMs })
     const recording = { ...(await run.conduct(signal)), details }
+    if (onPrinted) await tellPrinted(servers, onPrinted)
     onRecorded(recording)
     return recording
   } finally {
