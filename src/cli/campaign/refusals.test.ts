@@ -75,7 +75,13 @@ async function server(...rules: readonly string[]) {
     const lead = seatrial('--queue', its.address, '--runs', '64', '--workers', '0', '--json', '--out', out)
     const exit = await lead.end
     rmSync(out, { recursive: true, force: true })
-    expect([exit, lead.said()]).toEqual([3, expect.stringMatching(`^seatrial: ${its.shown}: NOPERM .*\n$`)])
+    // sorted, since they come on two streams
+    expect([exit, ...lead.said().split('\n').toSorted()]).toEqual([
+      3,
+      '',
+      expect.stringMatching(`^seatrial: ${its.shown}: NOPERM `),
+      expect.stringContaining(`"verdict":"harness-fault","why":"${its.shown}: NOPERM `),
+    ])
     expect(await its.admin.redis.keys('*')).toEqual([])
   })
 })
