@@ -2,7 +2,7 @@
 
 import type { FleetParts } from '../daemon.ts'
 import type { ManagedUnit } from '../manager/manager.ts'
-import { decide } from '../placement/decide.ts'
+import { owed } from '../placement/owed.ts'
 import { desiredOn, type DesiredUnit } from '../placement/desired.ts'
 import { lacksUnit, startedBy } from '../placement/ties.ts'
 import type { Unit } from '../unit.ts'
@@ -26,7 +26,7 @@ export function readinessOf({ cache, config, session, manager }: FleetParts): Re
   const { snapshot } = cache
   if (snapshot === undefined || session.lease === undefined) return 'away'
   if (snapshot.machines.get(config.machine)?.session !== session.lease) return 'away'
-  if (decide(snapshot).commands.some(({ kind }) => kind === 'schedule')) return 'away'
+  if (owed(snapshot).commands.some(({ kind }) => kind === 'schedule')) return 'away'
   const here = new Map(manager.units().map((unit) => [unit.name, unit]))
   const wanted = desiredOn(snapshot, config.machine)
   const { units, unknown } = wanted

@@ -4,9 +4,6 @@ import type { Snapshot } from '../snapshot.ts'
 import type { Decision } from './decision.ts'
 import { Planner } from './planner.ts'
 
-/** What was decided last for the same machines. When a thousand of them have booted, each asks whether a unit waits. */
-const known = new WeakMap<Snapshot['machines'], { readonly jobs: Snapshot['jobs']; readonly decision: Decision }>()
-
 /**
  * What to unschedule and to schedule; nothing, if nothing is to be done. Once it is done, it decides nothing more.
  *
@@ -14,11 +11,17 @@ const known = new WeakMap<Snapshot['machines'], { readonly jobs: Snapshot['jobs'
  * scheduled by a write of its own, and an agent that saw half of them would have to leave them out again. `whyNot`
  * names the circle.
  */
-export function decide(snapshot: Snapshot): Decision {
-  const { jobs, machines } = snapshot
-  const last = known.get(machines)
-  if (last?.jobs === jobs) return last.decision
-  const decision = new Planner().decide(snapshot)
-  known.set(machines, { jobs, decision })
-  return decision
+export const decide: (snapshot: Snapshot) => Decision = decidingBy(() => new Planner())
+
+export function decidingBy(planner: () => Planner): (snapshot: Snapshot) => Decision {
+  /** What was decided last for the same machines. When a thousand of them have booted, each asks whether a unit waits. */
+  const known = new WeakMap<Snapshot['machines'], { readonly jobs: Snapshot['jobs']; readonly decision: Decision }>()
+  return (snapshot) => {
+    const { jobs, machines } = snapshot
+    const last = known.get(machines)
+    if (last?.jobs === jobs) return last.decision
+    const decision = planner().decide(snapshot)
+    known.set(machines, { jobs, decision })
+    return decision
+  }
 }

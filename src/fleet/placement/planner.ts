@@ -9,18 +9,24 @@ import type { Snapshot } from '../snapshot.ts'
 import type { Unit } from '../unit.ts'
 import { ableToRun } from './able-to-run.ts'
 import type { AgentState } from './agent-state.ts'
+import type { Units } from './checks.ts'
 import type { Command, Decision } from './decision.ts'
 import { INACTIVE } from './desired.ts'
 import { type Entry, Model } from './model.ts'
 import { Shortlist } from './shortlist.ts'
 
+/** Whether a unit is kept from a machine that could take it, by the units there. Asked only where some unit replaces others. */
+export type Shuns = (unit: Unit, there: Units) => boolean
+
 export class Planner {
+  readonly #shuns: Shuns | undefined
   readonly #patience: number
   #last: { readonly snapshot: Snapshot; readonly decision: Decision } | undefined
   #model: Model | undefined
 
   /** @param fullChecks How many machines are asked for a unit before it is found out which cannot take it. */
-  constructor(fullChecks = 32) {
+  constructor(fullChecks = 32, shuns?: Shuns) {
+    this.#shuns = shuns
     this.#patience = fullChecks
   }
 
@@ -28,7 +34,7 @@ export class Planner {
     const last = this.#last
     if (last?.snapshot.jobs === snapshot.jobs && last.snapshot.machines === snapshot.machines) return last.decision
     if (!this.#model?.follow(snapshot)) this.#model = new Model(snapshot)
-    const decision = new Pass(this.#model, this.#patience).decision()
+    const decision = new Pass(this.#model, this.#patience, this.#shuns).decision()
     this.#last = { snapshot, decision }
     return decision
   }
@@ -36,17 +42,19 @@ export class Planner {
   /** Whether `decide` would find nothing to do. This one stops at the first thing to do. */
   isSettled(snapshot: Snapshot): boolean {
     if (!this.#model?.follow(snapshot)) this.#model = new Model(snapshot)
-    return new Pass(this.#model, this.#patience).isSettled()
+    return new Pass(this.#model, this.#patience, this.#shuns).isSettled()
   }
 }
 
 class Pass {
+  readonly #shuns: Shuns | undefined
   readonly #model: Model
   readonly #shortlist: Shortlist
   /** How often a unit had to leave a machine in this pass. */
   readonly #left = new Map<Entry, number>()
 
-  constructor(model: Model, patience: number) {
+  constructor(model: Model, patience: number, shuns: Shuns | undefined) {
+    this.#shuns = shuns
     this.#model = model
     this.#shortlist = new Shortlist(model, patience)
   }
@@ -130,7 +138,9 @@ class Pass {
     const passesOver = this.#shortlist.passesOver(entry)
     const agent = this.#firstOf(entry, unit, (candidate) => {
       if (candidate.machine === undefined || passesOver(candidate.id)) return false
-      const ability = ableToRun(candidate.view(candidate.machine), unit, surroundings)
+      const view = candidate.view(candidate.machine)
+      if (surroundings.replacement.any && this.#shuns?.(unit, view.settled.units)) return false
+      const ability = ableToRun(view, unit, surroundings)
       if (ability.kind === 'able') replaces = ability.replaces.length > 0
       return ability.kind === 'able'
     })

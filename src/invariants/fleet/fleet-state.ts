@@ -4,7 +4,7 @@
 import type { Event, EventOf, MachineId } from '../../history/event.ts'
 import { tiesOf } from '../../fleet/manager/read/ties.ts'
 import { concernedBy } from '../../fleet/placement/concerns.ts'
-import { Planner } from '../../fleet/placement/planner.ts'
+import { plannerOfOwed } from '../../fleet/placement/owed.ts'
 import { decodeMachine } from '../../fleet/registry/codecs.ts'
 import { ifReadable } from '../../fleet/registry/fields.ts'
 import { parseKey } from '../../fleet/registry/parse-key.ts'
@@ -34,7 +34,7 @@ const hasEngine = (hosts: readonly Host[]): boolean => hosts.some(({ engine }) =
 
 export class FleetState {
   readonly #registry: Registry
-  readonly #planner = new Planner()
+  readonly #planner = plannerOfOwed()
   /** The machines with fleet. */
   readonly #hosts: ReadonlyMap<MachineId, Host>
   readonly #places: readonly (readonly [MachineId, Host])[]

@@ -1,4 +1,4 @@
-import { decide } from '../../fleet/placement/decide.ts'
+import { owed } from '../../fleet/placement/owed.ts'
 import type { Snapshot } from '../../fleet/snapshot.ts'
 import { nameInfo } from '../../fleet/unit-file/names.ts'
 import { held, type Invariant, violated } from '../invariant.ts'
@@ -127,7 +127,7 @@ function whyNotBack(view: View, together: readonly Outage[], at: number): string
  */
 function isUnplaceable(view: View, { unit, reboot }: Outage, at: number): boolean {
   const waits = (snapshot: Snapshot | undefined): boolean =>
-    snapshot !== undefined && decide(snapshot).waiting.includes(unit)
+    snapshot !== undefined && owed(snapshot).waiting.includes(unit)
   if (waits(registryAsOf(view, at))) return true
   const endedAt = reboot.ended?.at ?? Infinity
   if (endedAt > at) return false

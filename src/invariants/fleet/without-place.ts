@@ -1,6 +1,6 @@
 // Units that were to run, and that no machine was given.
 
-import { decide } from '../../fleet/placement/decide.ts'
+import { owed } from '../../fleet/placement/owed.ts'
 import { desiredOn } from '../../fleet/placement/desired.ts'
 import type { Snapshot } from '../../fleet/snapshot.ts'
 import type { Unit } from '../../fleet/unit.ts'
@@ -27,7 +27,7 @@ export function allWithoutPlace(view: View, names: readonly string[]): readonly 
 function hasNoPlace(snapshot: Snapshot, name: string): boolean {
   const job = snapshot.jobs.get(name)
   if (job?.unit === undefined) return false
-  if (!job.unit.requirements.global) return decide(snapshot).waiting.includes(name)
+  if (!job.unit.requirements.global) return owed(snapshot).waiting.includes(name)
   return [...snapshot.machines.keys()].every((machine) => !desiredOn(snapshot, machine).units.has(name))
 }
 

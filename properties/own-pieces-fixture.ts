@@ -1,0 +1,37 @@
+// Small fixed trials for pieces of one's own: one member of the store, and one machine that has the piece.
+
+import { type MachineSpec, type Platform, QUICK_UPDATES, runTrialNow, simWorld, type Step } from '../src/index.ts'
+import { withFleetTimes } from '../src/schedule/fleet-arbitrary.ts'
+
+export const WITH_UNITS = { fleet: { metadata: {} } }
+export const WITH_UPDATES = { channel: 'alpha' }
+
+export const PUBLISH = { when: { at: 2_000 }, do: 'publish', version: '1.1.0', channel: 'alpha' } as const
+
+export const start = (at: number, unit: string, ...xFleet: readonly string[]): Step => ({
+  ...{ when: { at }, do: 'start-unit', machine: 'm1', unit },
+  file: ['[Service]', 'ExecStart=/usr/bin/app', '[X-Fleet]', ...xFleet].join('\n'),
+})
+
+/** What is said of each promise that does not hold. */
+export function complaints(
+  platform: Platform,
+  spec: Partial<MachineSpec>,
+  steps: readonly Step[],
+  tuning = QUICK_UPDATES,
+): readonly string[] {
+  const machines: MachineSpec[] = [
+    { id: 'm0', roles: ['etcd'], group: 'store', strategy: 'off' },
+    { id: 'm1', roles: ['worker'], group: '', strategy: 'etcd-lock', ...spec },
+  ]
+  const setting = { topology: { machines }, tuning }
+  const { judgement } = runTrialNow(
+    simWorld,
+    { seatrial: 'schedule', version: 1, seed: 0, ...(spec.fleet ? withFleetTimes(setting) : setting), steps },
+    platform,
+  )
+  if (judgement.verdict === 'harness-fault') throw new Error(JSON.stringify(judgement.assumptions))
+  return judgement.invariants.flatMap(({ id, verdict }) =>
+    verdict.kind === 'holds' ? [] : `${id}: ${verdict.kind === 'violated' ? verdict.violation.says : verdict.why}`,
+  )
+}
