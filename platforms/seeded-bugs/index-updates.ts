@@ -19,6 +19,7 @@ import unansweredWriteFailed from './unanswered-write-failed.ts'
 import unlisted from './unlisted.ts'
 import untriedCountsAsFailed from './untried-counts-as-failed.ts'
 import waitingTimedOut from './waiting-timed-out.ts'
+import installsUnrecorded from './installs-unrecorded.ts'
 import jumpsOverFloors from './jumps-over-floors.ts'
 import needUnsaid from './need-unsaid.ts'
 import firstOfferPassedOver from './first-offer-passed-over.ts'
@@ -260,6 +261,12 @@ export const seededUpdates: readonly SeededBug[] = [
     platform: promotionRefused,
     caughtBy: 'releases-accepted',
     seenIn: 'npm/npm #4273: a new version was refused, as if it had been published before',
+    atMostSteps: 5,
+  }),
+  ofUpdates({
+    platform: installsUnrecorded,
+    caughtBy: 'events-recorded',
+    seenIn: 'a sound update engine on its first trial, whose reboots seemed to have no reason',
     atMostSteps: 5,
   }),
   ofUpdates({

@@ -30,6 +30,7 @@ const unitAsked = kind('unit.asked')
 /** What a case of each promise begins with. */
 const BEGINS_WITH: Readonly<Record<string, Is>> = {
   'no-crash': kind('boot.started'),
+  'events-recorded': kind('boot.slot', 'fleet.started'),
   'no-busy-loop': kind('boot.started'),
   'never-all-rebooting': kind('reboot.started'),
   'etcd-quorum': kind('reboot.started'),

@@ -17,6 +17,7 @@ import { destroyedLeavesNothing } from './fleet/destroyed-leaves-nothing.ts'
 import { deniedWithReason } from './updates/denied-with-reason.ts'
 import { downloadsBackOff } from './updates/downloads-back-off.ts'
 import { etcdQuorum } from './locks/etcd-quorum.ts'
+import { eventsRecorded } from './recorded/events-recorded.ts'
 import { failedNotBooted } from './updates/failed-not-booted.ts'
 import { failedRolloutStopped } from './updates/failed-rollout-stopped.ts'
 import { failureHeard } from './updates/failure-heard.ts'
@@ -108,6 +109,7 @@ import { writtenOnce } from './written-once.ts'
 
 export const invariants: readonly Invariant[] = [
   noCrash,
+  eventsRecorded,
   neverAllRebooting,
   etcdQuorum,
   rebootLimit,

@@ -1,9 +1,10 @@
 // What no judge could know of a run, so that no reader takes its silence for a promise that held.
 
-import { eventsOf, type Indexed } from './history/kinds.ts'
+import { eventsOf } from './history/kinds.ts'
 import type { View } from './history/view.ts'
 import { lockHeldThroughBoot } from './locks/lock-held-through-boot.ts'
 import { semaphoreConsistent } from './locks/semaphore-consistent.ts'
+import { omissionsIn } from './recorded/events-recorded.ts'
 import { deniedWithReason } from './updates/denied-with-reason.ts'
 import { failedRolloutStopped } from './updates/failed-rollout-stopped.ts'
 import { finishedMeansAll } from './updates/finished-means-all.ts'
@@ -26,12 +27,20 @@ const OF_OUR_UPDATE_SERVER: readonly string[] = [
 
 /** Half a sentence each. */
 export function notKnown(view: View): readonly string[] {
-  return [...ofTheirLocks(view), ...ofTheirUpdates(view)]
+  return [...ofTheirLocks(view), ...ofTheirUpdates(view), ...ofOmissions(view)]
 }
 
 /** The ids of promises that cannot be judged on this history, whatever it may look like to them. */
-export const notJudged = (history: Indexed): ReadonlySet<string> =>
-  new Set(eventsOf(history, 'updates.on-trial').length > 0 ? OF_OUR_UPDATE_SERVER : [])
+export const notJudged = (view: View): ReadonlySet<string> =>
+  new Set([
+    ...(eventsOf(view, 'updates.on-trial').length > 0 ? OF_OUR_UPDATE_SERVER : []),
+    ...omissionsIn(view).flatMap(({ misleads }) => misleads),
+  ])
+
+const ofOmissions = (view: View): readonly string[] =>
+  omissionsIn(view)
+    .filter(({ misleads }) => misleads.length > 0)
+    .map(({ piece, what, misleads }) => `the ${piece} records no ${what}, which leaves ${misleads.join(', ')} unjudged`)
 
 function ofTheirLocks(view: View): readonly string[] {
   const [server] = eventsOf(view, 'fleetlock.on-trial')

@@ -45,6 +45,6 @@ test('a state that is wrong until the unit changes again breaks states-honest', 
 test("a unit that is not on its machine breaks units-at-once, even if the reference's placement has a mistake and sees nothing", () => {
   jest.spyOn(FleetState.prototype, 'firstPending').mockReturnValue(undefined)
   expect(said('units-at-once', events)).toBe('holds')
-  const neverThere = events.filter(({ kind }) => kind !== 'unit.state')
+  const neverThere = events.map((event) => (event.kind === 'unit.state' ? { ...event, load: 'not-found' } : event))
   expect(said('units-at-once', neverThere)).toMatch(/^db\.service is to be on m\d, and is not there, and nothing had/)
 })

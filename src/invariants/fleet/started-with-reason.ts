@@ -2,6 +2,7 @@ import { RESTARTS } from '../../fleet/manager/read/service.ts'
 import { Settings } from '../../fleet/manager/read/settings.ts'
 import type { Unit } from '../../fleet/unit.ts'
 import type { MachineId } from '../../history/event.ts'
+import { isCalm } from '../history/calm.ts'
 import { clock } from '../history/clock.ts'
 import { CLOCK_SLACK_MS, heardBy } from '../history/clock-slack.ts'
 import { toldBy } from '../history/told-by.ts'
@@ -36,7 +37,7 @@ export const startedWithReason: Invariant = {
       if (REASONS.some((holds) => holds(view, rerun))) return undefined
       const { ended, again } = rerun
       return {
-        says: `${again.machine} ran ${again.unit} again at ${clock(again.up.at)}, which had ended there at ${clock(ended.end.at)}, and nobody had asked for that.`,
+        says: `${again.machine} ran ${again.unit} again at ${clock(again.up.at)}, which had ended there at ${clock(ended.end.at)}, and nobody had asked for that.${ofUntoldFence(view, rerun)}`,
         at: again.up.at,
         events: [ended.up.id, ended.end.id, again.up.id],
       }
@@ -94,6 +95,12 @@ function startBegan(view: View, { ended, file, id }: Rerun): number {
 const wasFenced = (view: View, { ended, again, file, id }: Rerun): boolean =>
   !file.requirements.global &&
   fencedOf(view, id).hasBetween(ended.up.at - view.tuning.callTimeoutMs, heardBy(view, again.up.at))
+
+/** Only the agent knows whether it has. */
+const ofUntoldFence = (view: View, { ended, again, file }: Rerun): string =>
+  file.requirements.global || view.byKind.has('fleet.fenced') || isCalm(view, ended.end.at, again.up.at)
+    ? ''
+    : ' An agent that has given its units up meanwhile has to record fleet.fenced.'
 
 /** Its machine has to stop it then, and to start it with the next claim. */
 const lostItsClaim = (view: View, { ended, again, file, id }: Rerun): boolean =>

@@ -1,11 +1,12 @@
 import type { EventOf } from '../../history/event.ts'
-import { GOES_ON } from '../../updates/omaha/codes.ts'
 import { isCalm } from '../history/calm.ts'
 import { clock } from '../history/clock.ts'
 import { eventsAmong, eventsOf } from '../history/kinds.ts'
 import type { View } from '../history/view.ts'
-import { each, held, type Invariant, violated } from '../invariant.ts'
+import { both, each, held, type Invariant, violated } from '../invariant.ts'
 import type { Violation } from '../verdict.ts'
+import { checksWhenAsked } from './asked-checks.ts'
+import { isAtRest, TOLD, type Told } from './engine-at-rest.ts'
 
 /**
  * Source: flatcar/Flatcar #388 (an engine that was started anew while an update waited for its reboot did not reach its server any
@@ -13,14 +14,15 @@ import type { Violation } from '../verdict.ts'
  */
 export const checksRegularly: Invariant = {
   id: 'checks-regularly',
-  promise: 'A machine asks for updates about once in each period: undisturbed no less, and never much more often.',
+  promise:
+    'A machine asks for updates about once in each period, and when it is told to: undisturbed no less, and never much more often.',
   nature: 'safety',
   cases: 'check',
   judge(view) {
     if (view.tuning.updates === undefined) return held(0)
     const tooOften = crowded(view, view.tuning.updates.periodicMs)
     if (tooOften) return violated(tooOften)
-    return each(restsOf(view, withinMs(view, view.tuning.updates)), ({ since, dueBy, isKept }) => {
+    const regular = each(restsOf(view, withinMs(view, view.tuning.updates)), ({ since, dueBy, isKept }) => {
       if (isKept) return undefined
       const { machine, at, id } = since
       return {
@@ -29,6 +31,7 @@ export const checksRegularly: Invariant = {
         events: [id],
       }
     })
+    return both(regular, () => checksWhenAsked(view))
   },
 }
 
@@ -56,9 +59,6 @@ const withinMs = (
   { initialMs, periodicMs, fuzzMs }: NonNullable<View['tuning']['updates']>,
 ): number => Math.max(initialMs, periodicMs) + fuzzMs + 3 * tuning.callTimeoutMs
 
-const TOLD = ['update.checked', 'update.installed', 'update.failed', 'update.refused', 'machine.configured'] as const
-type Told = EventOf<(typeof TOLD)[number]>
-
 interface Rest {
   readonly since: Told
   readonly dueBy: number
@@ -80,11 +80,4 @@ function* restsOf(view: View, patienceMs: number): Generator<Rest> {
       } else if (dueBy <= view.endedAt && isCalm(view, since.at, dueBy)) yield { since, dueBy, isKept: false }
     }
   }
-}
-
-/** It is not at an update; and whoever had no answer waits longer. */
-function isAtRest(event: Told): boolean {
-  if (event.kind !== 'update.checked') return event.kind !== 'machine.configured'
-  const { result, why } = event
-  return result !== 'no-answer' && (result !== 'update' || (why !== undefined && why !== GOES_ON))
 }

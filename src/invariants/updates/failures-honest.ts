@@ -24,7 +24,7 @@ export const failuresHonest: Invariant = {
     return each(counted, ({ machine, version, event: { at, id } }) => {
       if (hasFailed(traceOf(view, machine), version, at + view.tuning.callTimeoutMs)) return undefined
       if (heardEarlierBoot(view, machine, at, at)) return undefined
-      const says = `The update of ${machine} to ${version} counted as failed at ${clock(at)}, and nothing had failed there.`
+      const says = `The update of ${machine} to ${version} counted as failed at ${clock(at)}, and nothing had failed there: it had recorded no update.failed, update.refused or update.rolled-back.`
       return { says, at, events: [id] }
     })
   },
@@ -38,6 +38,7 @@ function hasFailed(trace: readonly MachineEvent[], version: string, until: numbe
     if (event.kind === 'update.installed') isInstalled ||= event.version === version
     else if (event.kind === 'boot.slot') {
       if (isInstalled && event.version !== version) return true
+      isInstalled ||= event.version === version // the power may have gone before the engine said so
     } else if (event.kind === 'update.checked') {
       // What it cannot use it reports as a failure, and what it will not install.
       const isDeclined = event.version === version && event.why !== undefined && event.why !== GOES_ON

@@ -13,7 +13,8 @@ import { stoodStill } from '../history/stood-still.ts'
 import { Timeline } from '../history/timeline.ts'
 import { traceOf } from '../history/traces.ts'
 import type { View } from '../history/view.ts'
-import { each, type Invariant } from '../invariant.ts'
+import { both, each, type Invariant } from '../invariant.ts'
+import { installsHeard } from './install-heard.ts'
 import { type InstanceVersion, instancesOf } from './instances.ts'
 
 type Checked = EventOf<'update.checked'>
@@ -31,7 +32,7 @@ export const machinesKnown: Invariant = {
   cases: 'answer',
   judge(view) {
     const known = knownOf(view)
-    return each(known.size === 0 ? [] : answersIn(view), (checked) => {
+    const answers = each(known.size === 0 ? [] : answersIn(view), (checked) => {
       const { machine, track, at, id } = checked
       const versions = known.get(machine)
       const asked = `${machine} asked for an update of ${track} at ${clock(at)} and was answered, and the update server`
@@ -42,6 +43,7 @@ export const machinesKnown: Invariant = {
       const wrong = mistaken(view, checked, versions)
       return wrong && { says: `${asked} ${wrong.says}.`, at, events: [wrong.event.id, id] }
     })
+    return both(answers, () => installsHeard(view))
   },
 }
 

@@ -86,7 +86,7 @@ describe('failures-honest', () => {
     breaks(
       counted(waiting()),
       'failures-honest',
-      /^The update of m0 to 2\.0\.0 counted as failed at 00:00\.0, and nothing had failed there\.$/,
+      /^The update of m0 to 2\.0\.0 counted as failed at 00:00\.0, and nothing had failed there: it had recorded no update\.failed, update\.refused or update\.rolled-back\.$/,
     ))
 
   const invalid = (why: string) => {
