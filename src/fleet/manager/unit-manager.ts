@@ -53,11 +53,14 @@ class Manager implements RunningManager {
 
   *run(): Program<void> {
     this.#booted = yield* now()
-    for (;;) {
-      const time = yield* now()
-      const received = yield* receiveUntil(this.#notifications, () => this.#deadlines.endsAfter(time))
-      if (received.kind === 'deadline') yield* this.#stopOverdue(yield* now())
-      else if (received.message !== 'deadlines') yield* spawn(received.message.name, received.message.run.run())
+    for (let time = this.#booted; ;) {
+      const since = time
+      const received = yield* receiveUntil(this.#notifications, () => this.#deadlines.endsAfter(since))
+      time = yield* now()
+      // a message may overtake a deadline of the same instant
+      if (received.kind === 'deadline' || this.#deadlines.endsAfter(since) <= time) yield* this.#stopOverdue(time)
+      if (received.kind === 'message' && received.message !== 'deadlines')
+        yield* spawn(received.message.name, received.message.run.run())
     }
   }
 
