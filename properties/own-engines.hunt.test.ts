@@ -13,6 +13,7 @@ const example = async (file: string): Promise<seatrial.Platform> =>
 test.each([
   { file: 'update-engine', updates: 'always', fleet: 'never' },
   { file: 'fleet-engine', updates: 'never', fleet: 'always' },
+  { file: 'fleet-agent', updates: 'never', fleet: 'always' },
 ] as const)('$file keeps every promise', async ({ file, ...drawn }) => {
   const platform = await example(file)
   const outcome = huntToTheEnd({ ...drawn, platform, pace: 'quick', seed: 1, maxRuns: 60, isSmallEnough: () => true })
@@ -40,9 +41,10 @@ test('a machine waits for those that come first, whatever its engine keeps on th
 })
 
 test('a wrong argument throws in the line of the engine', () => {
-  const { disk, omaha, registry } = seatrial
+  const { agent, disk, omaha, registry } = seatrial
   const config = { machine: 'm0', server: '', appId: '', callTimeoutMs: 1 } as seatrial.EngineConfig
   expect(() => disk.readFile('state.json' as never)).toThrow('readFile: file is "state.json", expected one of "engine"')
   expect(() => omaha.report(config, [omaha.installedEvents('1.1.0') as never])).toThrow('report: events[0] is a list')
+  expect(() => agent.textOf('a.service' as never)).toThrow('textOf: unit is "a.service"')
   expect(() => registry.jobKey('a.service', 'claim' as never)).toThrow('jobKey: part is "claim"')
 })

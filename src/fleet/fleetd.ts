@@ -14,7 +14,8 @@ import type { ApiReply, ApiRequest } from './api/message.ts'
 import type { FleetConfig } from './config.ts'
 import type { FleetParts } from './daemon.ts'
 import { fleetEngine } from './engine/engine.ts'
-import type { OpenManager } from './manager/manager.ts'
+import { checkedManager } from './manager/checked-manager.ts'
+import type { OpenManager, UnitManager } from './manager/manager.ts'
 import type { RegistryCache } from './registry/cache.ts'
 import { openRegistryCache } from './registry/registry-cache.ts'
 import { openSession } from './session/lease-session.ts'
@@ -46,6 +47,7 @@ export const FLEET: FleetPieces = {
 /** What one boot keeps while its daemon crashes and is started again: the unit manager, and the session's memory. */
 export class FleetHandle {
   readonly manager
+  readonly #handedOut: UnitManager
   readonly #config: FleetConfig
   readonly #pieces: FleetPieces
   readonly #memory: SessionMemory = { lease: undefined }
@@ -59,13 +61,15 @@ export class FleetHandle {
     this.#config = config
     this.#pieces = pieces
     this.manager = openManager({ stopTimeoutMs: config.tuning.stopTimeoutMs, machine: config.machine })
+    // the compiler has checked the calls of our own agent
+    this.#handedOut = pieces.agent === FLEET.agent ? this.manager : checkedManager(this.manager)
   }
 
   /** Runs until it is cancelled. */
   *daemon(): Program<void> {
     const { openCache, openSession: open, engine, agent } = this.#pieces
     const config = this.#config
-    const parts = { config, cache: openCache(config), session: open(config, this.#memory), manager: this.manager }
+    const parts = { config, cache: openCache(config), session: open(config, this.#memory), manager: this.#handedOut }
     this.#parts = parts
     yield* record<FleetFact>({ kind: 'fleet.started', machine: config.machine })
     yield* spawn('registry', parts.cache.run())
