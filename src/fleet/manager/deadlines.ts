@@ -1,6 +1,8 @@
 // The deadlines until which units may run. When a later call does not name a unit, its deadline stays in force, but moves no
 // more. Units that never had a deadline run without limit.
 
+import type { Mailbox } from '../../runtime/mailbox.ts'
+import { now, type Program, receiveUntil } from '../../runtime/operation.ts'
 import type { UnitName } from '../unit.ts'
 import type { Until } from './manager.ts'
 
@@ -9,14 +11,25 @@ export class Deadlines {
   /** The distinct deadlines: mostly all units have the same. */
   #limits: readonly Until[] = []
   #named: ReadonlySet<UnitName> = new Set()
+  /** When the last wait ended. */
+  #toldUntil = -Infinity
 
   /** In milliseconds since the run began; Infinity: without end. */
   until(name: UnitName): number {
     return this.#until.get(name)?.() ?? Infinity
   }
 
+  /** Waits for a message or a deadline. It may be both: a message can overtake a deadline that is due. */
+  *wait<T>(mailbox: Mailbox<T>): Program<{ readonly isDue: boolean; readonly message: T | undefined }> {
+    const since = this.#toldUntil
+    const received = yield* receiveUntil(mailbox, () => this.#endsAfter(since))
+    this.#toldUntil = yield* now()
+    if (received.kind === 'deadline') return { isDue: true, message: undefined }
+    return { isDue: this.#endsAfter(since) <= this.#toldUntil, message: received.message }
+  }
+
   /** The first deadline after `time`; Infinity: there is none. */
-  endsAfter(time: number): number {
+  #endsAfter(time: number): number {
     let first = Infinity
     for (const until of this.#limits) {
       const end = until()

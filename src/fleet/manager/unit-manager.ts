@@ -7,17 +7,7 @@
 
 import { Mailbox } from '../../runtime/mailbox.ts'
 import type { ServiceFact } from '../../history/event.ts'
-import {
-  fail,
-  now,
-  ok,
-  type Outcome,
-  type Program,
-  receiveUntil,
-  record,
-  send,
-  spawn,
-} from '../../runtime/operation.ts'
+import { fail, now, ok, type Outcome, type Program, record, send, spawn } from '../../runtime/operation.ts'
 import type { UnitName } from '../unit.ts'
 import { Deadlines } from './deadlines.ts'
 import { Jobs } from './jobs/jobs.ts'
@@ -53,14 +43,10 @@ class Manager implements RunningManager {
 
   *run(): Program<void> {
     this.#booted = yield* now()
-    for (let time = this.#booted; ;) {
-      const since = time
-      const received = yield* receiveUntil(this.#notifications, () => this.#deadlines.endsAfter(since))
-      time = yield* now()
-      // a message may overtake a deadline of the same instant
-      if (received.kind === 'deadline' || this.#deadlines.endsAfter(since) <= time) yield* this.#stopOverdue(time)
-      if (received.kind === 'message' && received.message !== 'deadlines')
-        yield* spawn(received.message.name, received.message.run.run())
+    for (;;) {
+      const { isDue, message } = yield* this.#deadlines.wait(this.#notifications)
+      if (isDue) yield* this.#stopOverdue(yield* now())
+      if (message !== undefined && message !== 'deadlines') yield* spawn(message.name, message.run.run())
     }
   }
 

@@ -11,16 +11,7 @@ import { readFile } from '../../../../fleet/manager/read/read-file.ts'
 import type { UnitName } from '../../../../fleet/unit.ts'
 import type { Kernel } from '../../../../runtime/kernel.ts'
 import { Mailbox } from '../../../../runtime/mailbox.ts'
-import {
-  fail,
-  now,
-  ok,
-  type Outcome,
-  type Program,
-  receive,
-  receiveUntil,
-  send,
-} from '../../../../runtime/operation.ts'
+import { fail, now, ok, type Outcome, type Program, receive, send } from '../../../../runtime/operation.ts'
 import { type ClientOptions, type Job, type Properties, SystemdClient } from './client.ts'
 import { killContainer } from './engine.ts'
 import { killUnit } from './cgroups.ts'
@@ -70,9 +61,8 @@ export class SystemdManager implements RunningManager {
 
   *run(): Program<void> {
     for (;;) {
-      const time = yield* now()
-      const woken = yield* receiveUntil(this.#deadlinesChanged, () => this.#deadlines.endsAfter(time))
-      if (woken.kind === 'deadline') for (const unit of this.#units.values()) this.#fence(unit)
+      const { isDue } = yield* this.#deadlines.wait(this.#deadlinesChanged)
+      if (isDue) for (const unit of this.#units.values()) this.#fence(unit)
     }
   }
 
