@@ -9,7 +9,9 @@ type ProgramsOf<Exports> = {
   [Name in keyof Exports & string]: Exports[Name] extends (...given: never[]) => Awaitable ? Name : never
 }[keyof Exports & string]
 
-type Exported = ProgramsOf<Package> | `disk.${ProgramsOf<Package['disk']>}` | `omaha.${ProgramsOf<Package['omaha']>}`
+type In<Namespace extends keyof Package> = `${Namespace}.${ProgramsOf<Package[Namespace]>}`
+
+type Exported = ProgramsOf<Package> | In<'agent'> | In<'disk'> | In<'omaha'>
 
 /** Where one is left out, the checker asks for it as another argument. */
 const whole = <const Name extends Exported>(
@@ -25,6 +27,7 @@ export const EXPORTED_PROGRAMS = whole([
   ['acquire', 'release', 'attempt', 'recorded', 'setMax', 'status', 'unlock'],
   ['acquireInWindow', 'acquireUntilHeld', 'releaseUntilSure', 'untilOpen', 'bootGood', 'reboot'],
   ['proveBoot', 'lockDaemon', 'updateEngine', 'fleetEngine', 'omaha.check', 'omaha.report'],
+  ['agent.claim', 'agent.unclaim', 'agent.publishStates'],
   ['disk.readFile', 'disk.writeFile', 'disk.fetchPayload', 'disk.measurePayload', 'disk.discardPayloads'],
   ['disk.readSlot', 'disk.writeSlot', 'disk.readSlotTable', 'disk.takeOutOther', 'disk.putOnTop'],
   ['cut', 'cutPeers', 'mend', 'freeze', 'thaw', 'fillDisk', 'freeDisk', 'setClock'],
