@@ -12,6 +12,7 @@ import { toldBy } from '../history/told-by.ts'
 import type { Version, View } from '../history/view.ts'
 import type { Violation } from '../verdict.ts'
 import { explanations } from './explain.ts'
+import { withLastRefusal } from './last-refusal.ts'
 
 /**
  * Judged at the end of settling. A slot may still be held then if it was taken, the boot was marked good, or the last fault
@@ -56,11 +57,9 @@ export const locksDrain: Invariant = {
           late ??= `${still}, but the store has no majority to which it could give it back`
           continue
         }
-        return violated({
-          says: `${still}, after the cluster has had ${clock(judged.at - settle.at)} to settle.`,
-          at: judged.at,
-          events: evidenceOf(view, holder, heldSince),
-        })
+        const says = `${still}, after the cluster has had ${clock(judged.at - settle.at)} to settle.`
+        const events = evidenceOf(view, holder, heldSince)
+        return violated(withLastRefusal(view, holder, { says, at: judged.at, events }))
       }
     }
     return late === undefined ? held(slots) : undecided(late)

@@ -1,17 +1,17 @@
-import type { EventOf, MachineId } from '../../history/event.ts'
+import type { MachineId } from '../../history/event.ts'
 import { type MachineSpec, strategyOf } from '../../machine/topology.ts'
 import { hasHours, startOf } from '../../machine/window.ts'
 import { bootedWell } from '../history/booted-well.ts'
 import { configurationsOf, inForce } from '../history/configurations.ts'
 import { held, type Invariant, undecided, violated } from '../invariant.ts'
 import { clock } from '../history/clock.ts'
-import { eventsOf } from '../history/kinds.ts'
 import { hasQuorum } from '../history/quorum.ts'
 import { toleratedMs, settlingOf, UNSETTLED } from '../history/settling.ts'
 import { traceOf } from '../history/traces.ts'
 import type { View } from '../history/view.ts'
 import { longestOpen } from '../rules/hours.ts'
 import { forItsServer, needWords, pendingReboot, stillOpen, waitOf, waitsOf } from '../waits.ts'
+import { withLastRefusal } from './last-refusal.ts'
 import { turnSince } from './order.ts'
 
 /**
@@ -49,10 +49,7 @@ export const rebootsHappen: Invariant = {
         if (chance > judged.at - from - 1 && waitOf(view, spec.id) === undefined) late ??= what
         continue
       }
-      const refused = refusedLast(view, spec.id)
-      if (!refused) return violated({ says: `${what}.`, at: judged.at, events: [need.id] })
-      const says = `${what}: to its last request the FleetLock server answered ${refused.status ?? 'nothing'}.`
-      return violated({ says, at: judged.at, events: [need.id, refused.id] })
+      return violated(withLastRefusal(view, spec.id, { says: `${what}.`, at: judged.at, events: [need.id] }))
     }
     const why = late ?? stillOpen(waitsOf(view))
     return why === undefined ? held(met) : undecided(why)
@@ -63,12 +60,6 @@ const chanceWords = (openMs: number, from: number, until: number): string =>
   openMs > until - from - 1
     ? `nothing held it up since ${clock(from)}`
     : `since ${clock(from)} its window was open for ${clock(openMs)} at a stretch and nothing else held it up`
-
-/** Somebody else's server is seen to answer, and not what it holds. */
-function refusedLast(view: View, machine: MachineId): EventOf<'fleetlock.answered'> | undefined {
-  const last = eventsOf(view, 'fleetlock.answered').findLast(({ by }) => by === machine)
-  return last?.status === 200 ? undefined : last
-}
 
 /** How often the machine was asked to reboot, and did. */
 function metBy(view: View, machine: MachineId): number {

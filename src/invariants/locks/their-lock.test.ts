@@ -73,3 +73,13 @@ test("airlock's document is read where there is one", () => {
   expect(violatedBy(judged)).toEqual([])
   expect(judged.notKnown).toEqual([expect.stringContaining("read from airlock's document")])
 })
+
+test.each([
+  [423, '423'],
+  [204, '204, and only 200 means yes'],
+])('a slot that stays since the server answers %i is not put down to the machine alone', (status, words) => {
+  const told = new TheirStory().answers('m0', 'pre-reboot', 200).begin('m0').off('m0').back('m0')
+  expect(says(told.answers('m0', 'steady-state', status).settle(), 'locks-drain')).toContain(
+    `To its last steady-state the FleetLock server answered ${words}.`,
+  )
+})
