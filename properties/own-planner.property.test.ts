@@ -39,3 +39,15 @@ test('not so where nothing is in its way', () => {
     expect.stringMatching(/^fleet-settles: .* is to be (un)?scheduled/),
   )
 })
+
+test.each([
+  { which: 'replaces another', steps: [start(0, 'old.service'), NEW] },
+  {
+    which: 'has nothing to do with one that replaces',
+    steps: [start(0, 'a.service', 'Replaces=b.service'), start(0, 'new.service')],
+  },
+])("a unit that $which is missed by a judge that does not ask the reference's planner", ({ steps }) => {
+  expect(complaints(leavesOut, WITH_UNITS, steps)).toContainEqual(
+    expect.stringMatching(/^placed-where-possible: new.service was on no machine/),
+  )
+})

@@ -7,13 +7,12 @@ import { hasQuorum } from '../history/quorum.ts'
 import { cameToRest, settlingOf, toleratedMs } from '../history/settling.ts'
 import type { View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
-import { hasPlaceFor, isPlain, isToHavePlace } from './places.ts'
+import { isToHavePlace, surelyHasPlaceFor } from './places.ts'
 import { quietMomentsOf } from './quiet-moments.ts'
 import { fleetIdOf, registryDuring } from './registry-history.ts'
 
 /**
- * Told are only cases that are plain: with units that replace others or cannot be read, whether there is a place is the engine's
- * to say. Where the cluster has come to rest nothing more is to happen; otherwise the unit must have waited for long.
+ * Where the cluster has come to rest nothing more is to happen; otherwise the unit must have waited for long.
  * Source: coreos/fleet #863 (kept out by a unit that was not to run).
  */
 export const placedWherePossible: Invariant = {
@@ -54,7 +53,7 @@ function atTheEnd(view: View): readonly Due[] {
 
 function dueIn(seen: readonly Snapshot[], gone: ReadonlySet<MachineId | undefined>, event: Event): readonly Due[] {
   const last = seen.at(-1)
-  if (!last || !seen.every((registry) => registry.leader && isPlain(registry))) return []
+  if (!last || !seen.every(({ leader, unreadable }) => leader && unreadable.length === 0)) return []
   const present = [...last.machines.keys()].filter((id) => !gone.has(id))
   return [...last.jobs.values()].filter(isToBePlaced).map(({ name }) => ({ name, seen, present, event }))
 }
@@ -68,5 +67,5 @@ const isWaiting = (job: Job | undefined): job is Job & { readonly unit: Unit } =
 /** Whether the unit waits, and the machine has a place for it. */
 function couldTake(registry: Snapshot, name: string, id: MachineId): boolean {
   const job = registry.jobs.get(name)
-  return isWaiting(job) && hasPlaceFor(registry, job.unit, id)
+  return isWaiting(job) && surelyHasPlaceFor(registry, job.unit, id)
 }

@@ -4,11 +4,14 @@ import type { Job, Snapshot } from '../../fleet/snapshot.ts'
 import type { Unit } from '../../fleet/unit.ts'
 import { nameInfo } from '../../fleet/unit-file/names.ts'
 import type { MachineId } from '../../history/event.ts'
-import { areInConflict, hasItsMetadata, isItsMachine } from '../rules/units.ts'
+import { areInConflict, hasItsMetadata, isItsMachine, mayBeNamed } from '../rules/units.ts'
 
-/** With units that replace others or cannot be read, whether there is a place is the engine's to say. */
-export const isPlain = ({ jobs, unreadable }: Snapshot): boolean =>
-  unreadable.length === 0 && [...jobs.values()].every(({ unit }) => unit && unit.requirements.replaces.length === 0)
+const isAllRead = ({ jobs, unreadable }: Snapshot): boolean =>
+  unreadable.length === 0 && [...jobs.values()].every(({ unit }) => unit !== undefined)
+
+/** With units that replace others or cannot be read, `hasPlaceFor` is not all that the engine has to go by. */
+export const isPlain = (registry: Snapshot): boolean =>
+  isAllRead(registry) && [...registry.jobs.values()].every(({ unit }) => unit?.requirements.replaces.length === 0)
 
 /** It is to be on some machine, or on all: it can be read, and is no template, which is there for others. */
 export const isToHavePlace = (job: Job): job is Job & { readonly unit: Unit } =>
@@ -28,6 +31,15 @@ export function hasPlaceFor(registry: Snapshot, unit: Unit, id: MachineId): bool
     const mayBeThere = other.target === id || (other.unit?.requirements.global && other.targetState !== 'inactive')
     return !mayBeThere || !other.unit || !areInConflict(unit, other.unit)
   })
+}
+
+/** In any registry: the machine has a place, and no `Replaces=` can take that away, from the unit or from a peer. */
+export function surelyHasPlaceFor(registry: Snapshot, unit: Unit, id: MachineId): boolean {
+  if (!hasPlaceFor(registry, unit, id)) return false
+  if (unit.requirements.peers.length > 0) return isPlain(registry)
+  const keepsItOut = (other: Job): boolean =>
+    other.target === id && mayBeNamed(unit.name, other.unit?.requirements.replaces ?? [])
+  return isAllRead(registry) && ![...registry.jobs.values()].some(keepsItOut)
 }
 
 /** A global unit is wherever it has a place. fleet takes none that has peers. */

@@ -46,7 +46,17 @@ const together = (text: string) => placed().create(WEB, text).place(WEB, 'm1')
 test('a unit is not where another one replaces it', () => {
   expect(wrong(together(service(`Replaces=${DB}`)))).toBe(`${DB} is on m1, where ${WEB} replaces it`)
   expect(wrong(together(service('Replaces=d*')))).toBe(`${DB} is on m1, where ${WEB} replaces it`)
-  expect(wrong(together(service('Replaces=other.service')))).toBeUndefined()
+  expect(wrong(together(service('Replaces=other.service')).load(DB, 'm1').load(WEB, 'm1'))).toBeUndefined()
+})
+
+test('a global unit is missed beside one with Replaces=, unless that names it', () => {
+  const beside = (replaced: string) =>
+    everywhere()
+      .create(WEB, service(`Replaces=${replaced}`))
+      .place(WEB, 'm2')
+      .load(WEB, 'm2')
+  expect(wrong(beside('other.service'))).toBe(`${DB} is to be on m2, and is not there`)
+  expect(wrong(beside(DB))).toBeUndefined()
 })
 
 test('nor does it stay where its peer has left, or the metadata has changed', () => {

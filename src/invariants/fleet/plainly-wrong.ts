@@ -10,7 +10,7 @@ import type { FleetState } from './fleet-state.ts'
 import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
 import { cameToRest, type Settling } from '../history/settling.ts'
 import type { View } from '../history/view.ts'
-import { hasPlaceFor, isPlain, isToHavePlace } from './places.ts'
+import { isToHavePlace, surelyHasPlaceFor } from './places.ts'
 import { hasItsMetadata, isReplacedBy } from '../rules/units.ts'
 import { heardSince, registryDuring, sharesId, unitOf } from './registry-history.ts'
 import { wantedOn } from './wanted-on.ts'
@@ -29,7 +29,7 @@ type Shown = Pick<FleetState, 'shows'>
 /** Of a fleet that is at rest with this registry. */
 export function misplaced(view: View, registry: Snapshot, shown: Shown): string | undefined {
   if (!canBeTold(registry)) return undefined
-  return stranded(view, registry, shown) ?? (isPlain(registry) ? missing(view, registry, shown) : replaced(registry))
+  return stranded(view, registry, shown) ?? replaced(registry) ?? missing(view, registry, shown)
 }
 
 /** What a unit requires has to hold for as long as it stays, and not only when it comes. */
@@ -97,7 +97,7 @@ function missing(view: View, registry: Snapshot, shown: Shown): string | undefin
     if (!isToHavePlace(job)) continue
     const { name, unit } = job
     const there = placesOf(job, registry).find(
-      (id) => !shown.shows(id, name) && !sharesId(view, id) && hasPlaceFor(registry, unit, id),
+      (id) => !shown.shows(id, name) && !sharesId(view, id) && surelyHasPlaceFor(registry, unit, id),
     )
     if (there !== undefined) return `${name} is to be on ${there}, and is not there`
   }
