@@ -5,7 +5,7 @@ import { withCalls } from '../platforms/seeded-bugs/engine-calls.ts'
 import { unrecorded } from '../platforms/seeded-bugs/installs-unrecorded.ts'
 import { type Change, withStoreCalls } from '../platforms/seeded-bugs/store-calls.ts'
 import { Mailbox, ok, type Platform, type Program, REALISTIC_UPDATES, reference, sleep } from '../src/index.ts'
-import { complaints, PUBLISH, start, WITH_UNITS, WITH_UPDATES } from './own-pieces-fixture.ts'
+import { complaints, judged, PUBLISH, start, WITH_UNITS, WITH_UPDATES } from './own-pieces-fixture.ts'
 
 const { updateEngine, fleet } = reference
 
@@ -31,7 +31,7 @@ test.each([
   { kind: 'update.installed', spec: WITH_UPDATES, step: PUBLISH },
   { kind: 'update.installed', spec: { ...WITH_UPDATES, strategy: 'off' } as const, step: PUBLISH },
   { kind: 'update.refused', spec: WITH_UPDATES, step: { ...PUBLISH, behaviour: 'unsigned' } as const },
-  ...['fleet.joined', 'unit.asked', 'unit.placed', 'unit.claimed', 'unit.state'].map((kind) => ({
+  ...['fleet.joined', 'unit.asked', 'unit.claimed', 'unit.state'].map((kind) => ({
     kind,
     spec: WITH_UNITS,
     step: start(2_000, 'a.service'),
@@ -41,6 +41,13 @@ test.each([
   expect(complaints(without(kind), spec, [step])).toEqual([
     expect.stringMatching(`^events-recorded: .* ${kind}, though`),
   ])
+})
+
+test('a fleet engine that records no unit.placed holds, as no judge is misled, and is told of it', () => {
+  expect(judged(without('unit.placed'), WITH_UNITS, [start(2_000, 'a.service')])).toMatchObject({
+    verdict: 'holds',
+    notKnown: [expect.stringContaining('the fleet engine records no unit.placed')],
+  })
 })
 
 test.each([60_000, 20 * 60_000])('an update engine has to check when it is asked to, %i ms after its boot', (at) => {

@@ -13,13 +13,7 @@ export const start = (at: number, unit: string, ...xFleet: readonly string[]): S
   file: ['[Service]', 'ExecStart=/usr/bin/app', '[X-Fleet]', ...xFleet].join('\n'),
 })
 
-/** What is said of each promise that does not hold. */
-export function complaints(
-  platform: Platform,
-  spec: Partial<MachineSpec>,
-  steps: readonly Step[],
-  tuning = QUICK_UPDATES,
-): readonly string[] {
+export function judged(platform: Platform, spec: Partial<MachineSpec>, steps: readonly Step[], tuning = QUICK_UPDATES) {
   const machines: MachineSpec[] = [
     { id: 'm0', roles: ['etcd'], group: 'store', strategy: 'off' },
     { id: 'm1', roles: ['worker'], group: '', strategy: 'etcd-lock', ...spec },
@@ -31,7 +25,12 @@ export function complaints(
     platform,
   )
   if (judgement.verdict === 'harness-fault') throw new Error(JSON.stringify(judgement.assumptions))
-  return judgement.invariants.flatMap(({ id, verdict }) =>
+  return judgement
+}
+
+/** What is said of each promise that does not hold. */
+export function complaints(...trial: Parameters<typeof judged>): readonly string[] {
+  return judged(...trial).invariants.flatMap(({ id, verdict }) =>
     verdict.kind === 'holds' ? [] : `${id}: ${verdict.kind === 'violated' ? verdict.violation.says : verdict.why}`,
   )
 }

@@ -40,6 +40,7 @@ export function expectedOf({ topology, steps, expect }: Schedule): Expected {
       step.do === 'revoke-leases' ? registeredAs(topology, step.machine) : undefined,
     ),
     reboots: byNumber(steps, (step) => (step.do === 'ask-reboot' ? step.machine : undefined)),
+    checks: byNumber(steps, (step) => (step.do === 'check-for-update' ? step.machine : undefined)),
     removes: byNumber(steps, (step) => (step.do === 'remove-machine' ? step.machine : undefined)),
     configures: givenConfs(steps),
   }

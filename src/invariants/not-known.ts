@@ -38,9 +38,10 @@ export const notJudged = (view: View): ReadonlySet<string> =>
   ])
 
 const ofOmissions = (view: View): readonly string[] =>
-  omissionsIn(view)
-    .filter(({ misleads }) => misleads.length > 0)
-    .map(({ piece, what, misleads }) => `the ${piece} records no ${what}, which leaves ${misleads.join(', ')} unjudged`)
+  omissionsIn(view).map(({ piece, what, misleads }) => {
+    const unjudged = misleads.join(', ') || 'what that would show'
+    return `the ${piece} records no ${what}, which leaves ${unjudged} unjudged`
+  })
 
 function ofTheirLocks(view: View): readonly string[] {
   const [server] = eventsOf(view, 'fleetlock.on-trial')

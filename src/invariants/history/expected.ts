@@ -107,6 +107,8 @@ export interface Expected {
   readonly revokes: ReadonlyMap<number, MachineId>
   /** The machine that a step asks to reboot, by the step's number. */
   readonly reboots: ReadonlyMap<number, MachineId>
+  /** The machine that a step asks to check for an update, by the step's number. */
+  readonly checks: ReadonlyMap<number, MachineId>
   /** The machine that a step shuts down for good, by the step's number. */
   readonly removes: ReadonlyMap<number, MachineId>
   /** What operators configure machines with, by the step's number. Undefined: nobody knows. */
@@ -132,6 +134,7 @@ export const NOTHING_EXPECTED: Expected = {
   lingersMs: new Map(),
   revokes: new Map(),
   reboots: new Map(),
+  checks: new Map(),
   removes: new Map(),
   configures: undefined,
 }

@@ -13,7 +13,7 @@ export const eventsRecorded: Invariant = {
   nature: 'safety',
   cases: 'start',
   judge(view) {
-    const omissions = omissionsIn(view)
+    const omissions = omissionsIn(view).filter(({ misleads }) => misleads.length > 0)
     if (omissions.length === 0) return held(eventsAmong(view, 'boot.slot', 'fleet.started').length)
     const sentences = omissions.map(
       ({ piece, what, happened, witness }) =>

@@ -18,7 +18,7 @@ export interface Duty {
   readonly piece: string
   /** Mostly the kind of an event. */
   readonly what: string
-  /** The ids of the promises that would take what is not recorded for not done. */
+  /** The ids of the promises that would take what is not recorded for not done. None: the omission is told, and breaks nothing. */
   readonly misleads: readonly string[]
   readonly omitted: (view: View) => Omission | undefined
 }

@@ -12,9 +12,6 @@ import type { View } from '../history/view.ts'
 import { type Counted, each } from '../invariant.ts'
 import { isAtRest, isTold } from './engine-at-rest.ts'
 
-/** A history tells what a step does in words only. */
-const ASKS = /^have (.+) check for an update$/
-
 export const checksWhenAsked = (view: View): Counted =>
   each(
     eventsOf(view, 'operator.answered').flatMap((answer) => dueAfter(view, answer) ?? []),
@@ -26,8 +23,8 @@ export const checksWhenAsked = (view: View): Counted =>
   )
 
 /** update_engine ignores a request while it is busy, as it still is with its reports just after a check or an update. */
-function dueAfter(view: View, { step, does, outcome, at }: EventOf<'operator.answered'>) {
-  const machine = ASKS.exec(does)?.[1]
+function dueAfter(view: View, { step, outcome, at }: EventOf<'operator.answered'>) {
+  const machine = view.expected.checks.get(step)
   if (machine === undefined || outcome !== 'ok') return undefined
   const [asked, spec] = [appliedOf(view).get(step), machineOf(view.topology, machine)]
   if (!asked || !spec || !inForce(view, spec, at).channel) return undefined
