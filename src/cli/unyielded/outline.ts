@@ -3,7 +3,7 @@
 import type { AnyNode, Program as Tree } from 'acorn'
 import { full } from 'acorn-walk'
 
-/** `a.b` is `['a', 'b']`. */
+/** `a.b` is `['a', 'b']`. `this.b` is one name, for all classes and objects of a module. */
 export type Name = readonly string[]
 
 /** A `function*`, or what another module exports. The name of a whole module is empty. */
@@ -35,7 +35,7 @@ export function outlineOf(tree: Tree): Outline {
   }
 }
 
-type Declared = readonly [name: string, meaning?: Meaning]
+type Declared = readonly [name: string, meaning: Meaning | undefined]
 
 function declaredBy(node: AnyNode): readonly Declared[] {
   if (node.type === 'ImportDeclaration') {
@@ -46,13 +46,16 @@ function declaredBy(node: AnyNode): readonly Declared[] {
     })
   }
   if (node.type === 'VariableDeclarator') return boundBy(node.id, node.init)
+  if ('key' in node) return nameOf(node.key)?.map((name) => [`this.${name}`, meaningOf(node.value)]) ?? []
   if (node.type === 'AssignmentExpression') return boundBy(node.left)
   return 'params' in node ? [...boundBy(node.id, node), ...node.params.flatMap((each) => boundBy(each))] : []
 }
 
+const meaningOf = (value: AnyNode | null | undefined): Meaning | undefined =>
+  value && 'generator' in value && value.generator ? 'generator' : undefined
+
 function boundBy(pattern: AnyNode | null | undefined, value?: AnyNode | null): readonly Declared[] {
-  const isGenerator = value && 'generator' in value && value.generator
-  if (pattern?.type === 'Identifier') return [isGenerator ? [pattern.name, 'generator'] : [pattern.name]]
+  if (pattern?.type === 'Identifier') return [[pattern.name, meaningOf(value)]]
   if (pattern?.type === 'ObjectPattern') return pattern.properties.flatMap((each) => boundBy(each))
   if (pattern?.type === 'ArrayPattern') return pattern.elements.flatMap((each) => boundBy(each))
   if (pattern?.type === 'Property') return boundBy(pattern.value)
@@ -69,7 +72,9 @@ function resultsOf(node: AnyNode): readonly AnyNode[] {
 
 function nameOf(node: AnyNode): Name | undefined {
   if (node.type === 'Identifier') return [node.name]
+  if (node.type === 'PrivateIdentifier') return [`#${node.name}`]
   if (node.type !== 'MemberExpression' || node.computed) return undefined
+  if (node.object.type === 'ThisExpression') return nameOf(node.property)?.map((name) => `this.${name}`)
   const [object, property] = [nameOf(node.object), nameOf(node.property)]
   return object && property && [...object, ...property]
 }

@@ -30,6 +30,8 @@ test.each([
   ['void renew()', 'renew'],
   ['keys.forEach((key) => { put({ key }) })', 'put'],
   ['async () => { const answer = await put({ key }) }', 'put'],
+  ['class Agent { *fence() {} *run() { this.fence() } }', 'this.fence'],
+  ['class Agent { *#fence() {} *run() { this.#fence() } }', 'this.#fence'],
   ['disk.writeFile(name, text)', 'disk.writeFile'],
   ['all.omaha.report(config, [])', 'all.omaha.report'],
 ])('%s is named with its line', (line, name) => {
@@ -45,6 +47,8 @@ test.each([
   'keepingTurns(daemon)',
   'cache.put(key); renew.toString()',
   '// put({ key })',
+  'class One { *stop() {} } class Other { stop = log; end() { this.stop() } }',
+  'class One { *stop() {} } const other = { stop() {}, end() { this.stop() } }',
   'const { store: [{ put = log }] } = context; put(key)',
   'hooks.forEach((renew) => { renew() })',
   'let step = function* () {}; step = log; step()',
