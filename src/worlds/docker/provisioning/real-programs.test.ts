@@ -41,9 +41,9 @@ describe('a FleetLock server of somebody else', () => {
     programsOf({ fleetlock: () => program }, here, topology).fleetlock
 
   test('runs as it is, or what its image has; it is told of the store over links of its own', () => {
-    const own = named({ program: 'real-programs.ts', args: ['-v'], port: 80 })
-    expect(own?.container).toEqual({ Entrypoint: ['/usr/local/bin/real-programs.ts'], Cmd: ['-v'], Env: [] })
-    expect(own?.files?.toString('latin1', 0, 32)).toBe('usr/local/bin/real-programs.ts\0\0')
+    const own = named({ program: '../../../../docs/own-fleetlock/server.py', args: ['-v'], port: 80 })
+    expect(own?.container).toEqual({ Entrypoint: ['/usr/local/bin/server.py'], Cmd: ['-v'], Env: [] })
+    expect(own?.files?.toString('latin1', 0, 25)).toBe('usr/local/bin/server.py\0\0')
     const fleetlock = (store: readonly string[]) => ({ image: 'airlock', port: 80, env: { STORE: store.join() } })
     const { container } = programsOf({ fleetlock }, here, asking).fleetlock!
     const store = [0, 1, 2].map((n) => `http://127.0.0.1:${clientProxyPort(n)}`).join()
