@@ -7,7 +7,7 @@ import { hasQuorum } from '../history/quorum.ts'
 import { cameToRest, settlingOf, toleratedMs } from '../history/settling.ts'
 import type { View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
-import { isToHavePlace, surelyHasPlaceFor } from './places.ts'
+import { canBeTold, isToHavePlace, surelyHasPlaceFor } from './places.ts'
 import { quietMomentsOf } from './quiet-moments.ts'
 import { fleetIdOf, registryDuring } from './registry-history.ts'
 
@@ -53,7 +53,7 @@ function atTheEnd(view: View): readonly Due[] {
 
 function dueIn(seen: readonly Snapshot[], gone: ReadonlySet<MachineId | undefined>, event: Event): readonly Due[] {
   const last = seen.at(-1)
-  if (!last || !seen.every(({ leader, unreadable }) => leader && unreadable.length === 0)) return []
+  if (!last || !seen.every(canBeTold)) return []
   const present = [...last.machines.keys()].filter((id) => !gone.has(id))
   return [...last.jobs.values()].filter(isToBePlaced).map(({ name }) => ({ name, seen, present, event }))
 }

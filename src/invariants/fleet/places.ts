@@ -6,6 +6,9 @@ import { nameInfo } from '../../fleet/unit-file/names.ts'
 import type { MachineId } from '../../history/event.ts'
 import { areInConflict, hasItsMetadata, isItsMachine, mayBeNamed } from '../rules/units.ts'
 
+/** Without a leader, or beside records that cannot be read, nobody owes a unit its place. */
+export const canBeTold = ({ leader, unreadable }: Snapshot): boolean => leader !== undefined && unreadable.length === 0
+
 const isAllRead = ({ jobs, unreadable }: Snapshot): boolean =>
   unreadable.length === 0 && [...jobs.values()].every(({ unit }) => unit !== undefined)
 

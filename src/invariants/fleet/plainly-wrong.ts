@@ -10,7 +10,7 @@ import type { FleetState } from './fleet-state.ts'
 import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
 import { cameToRest, type Settling } from '../history/settling.ts'
 import type { View } from '../history/view.ts'
-import { isToHavePlace, surelyHasPlaceFor } from './places.ts'
+import { canBeTold, isToHavePlace, surelyHasPlaceFor } from './places.ts'
 import { hasItsMetadata, isReplacedBy } from '../rules/units.ts'
 import { heardSince, registryDuring, sharesId, unitOf } from './registry-history.ts'
 import { wantedOn } from './wanted-on.ts'
@@ -21,8 +21,6 @@ export function plainlyWrong(view: View, { settle, judged }: Settling): string |
   if (registry === undefined || !canBeTold(registry)) return undefined
   return misplaced(view, registry, fleetAtEnd(view)) ?? heldBack(view, registry, judged.at)
 }
-
-const canBeTold = ({ leader, unreadable }: Snapshot): boolean => leader !== undefined && unreadable.length === 0
 
 type Shown = Pick<FleetState, 'shows'>
 
