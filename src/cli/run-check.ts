@@ -2,6 +2,7 @@
 
 import { spawn } from 'node:child_process'
 import { InvalidArgumentError } from 'commander'
+import { TimeLimit } from '../worlds/docker/engine/time-limits.ts'
 
 export interface Checked {
   /** `late`: it was stopped, whatever it would have said. */
@@ -44,10 +45,10 @@ export function runCheck(command: string, withinMs: number, signal: AbortSignal)
         // it has ended
       }
     }
-    let timer = setTimeout(() => ((isLate = true), kill()), withinMs)
+    let limit = new TimeLimit(withinMs, () => ((isLate = true), kill()))
     signal.addEventListener('abort', kill)
     const done = (ended: Checked['ended']): void => {
-      clearTimeout(timer)
+      limit.cancel()
       signal.removeEventListener('abort', kill)
       for (const stream of [child.stdout, child.stderr]) stream.destroy()
       resolve({ ended, ...printed })
@@ -64,8 +65,8 @@ export function runCheck(command: string, withinMs: number, signal: AbortSignal)
     })
     child.once('exit', (code, killedBy) => {
       const ended = isLate ? 'late' : code === null ? { signal: String(killedBy) } : { code }
-      clearTimeout(timer)
-      timer = setTimeout(() => done(ended), OUTPUT_WITHIN_MS)
+      limit.cancel()
+      limit = new TimeLimit(OUTPUT_WITHIN_MS, () => done(ended))
       child.once('close', () => done(ended))
     })
     if (signal.aborted) kill()

@@ -5,6 +5,7 @@ import type { ApiReply, ApiRequest } from '../../fleet/api/message.ts'
 import type { Port } from '../../runtime/host.ts'
 import { Call, fail, ok, type Outcome, unknown } from '../../runtime/operation.ts'
 import type { Json } from '../../runtime/wire.ts'
+import { abortedAfter } from '../../worlds/docker/engine/time-limits.ts'
 import { request } from '../../worlds/docker/http/node-http.ts'
 import { UsageError } from '../exit.ts'
 
@@ -42,15 +43,21 @@ export const apiClient: ApiClient = function* (asked) {
 /** A request may take `withinMs` from its beginning to the last byte of its answer. */
 export const httpApi =
   (endpoint: ApiEndpoint, withinMs: number): Port =>
-  (asked, reply) =>
-    void exchange(endpoint, asked as ApiRequest, withinMs).then((outcome) => reply.answer(outcome))
+  (asked, reply) => {
+    const exchanged = abortedAfter(withinMs, (signal) => exchange(endpoint, asked as ApiRequest, withinMs, signal))
+    void exchanged.then((outcome) => reply.answer(outcome))
+  }
 
-function exchange(endpoint: ApiEndpoint, asked: ApiRequest, withinMs: number): Promise<Outcome<ApiReply>> {
+function exchange(
+  endpoint: ApiEndpoint,
+  asked: ApiRequest,
+  withinMs: number,
+  signal: AbortSignal,
+): Promise<Outcome<ApiReply>> {
   const { name, ...where } = endpoint
   const headers = { host: where.socketPath === undefined ? hostHeader(endpoint) : 'localhost', ...bodyHeaders(asked) }
   const silent = (why: string): string => `${name} does not answer: ${why}`
   return new Promise((resolve) => {
-    const signal = AbortSignal.timeout(withinMs)
     const sent = request({ ...where, path: asked.target, method: asked.method, headers, signal })
     const broken = (error: NodeJS.ErrnoException): void => {
       if (signal.aborted) resolve(unknown(silent(`no answer within ${withinMs / 1000} s`)))

@@ -3,6 +3,7 @@
 
 import { type IncomingHttpHeaders, type IncomingMessage, request, type ServerResponse } from 'node:http'
 import { buffer } from 'node:stream/consumers'
+import { abortedAfter, TimeLimit } from '../../worlds/docker/engine/time-limits.ts'
 
 const MOST_BYTES = 1024 * 1024
 
@@ -57,14 +58,11 @@ export async function bodyOf(message: IncomingMessage): Promise<Buffer> {
 /** Whether the machine's fleet API answers, by its cheapest request. */
 export async function fleetAnswers(server: URL): Promise<boolean> {
   const headers = { connection: 'close' } // a reused connection may lead to an earlier boot
-  try {
-    const signal = AbortSignal.timeout(SILENT_MS)
+  return abortedAfter(SILENT_MS, async (signal) => {
     const answer = await fetch(new URL('/fleet/v1/discovery', server), { headers, signal })
     await answer.text() // else the connection stays open
     return answer.ok
-  } catch {
-    return false
-  }
+  }).catch(() => false)
 }
 
 export async function sendRequest(target: Target, asked: IncomingMessage, body: Buffer): Promise<Answer | undefined> {
@@ -78,14 +76,16 @@ function send(
   { server, path }: Target,
   asked: Pick<IncomingMessage, 'method' | 'headers'>,
   body: Buffer,
-  timeout: number,
+  silentMs: number,
 ): Promise<Answer | undefined> {
   return new Promise((resolve) => {
     const { hostname, port, host } = server
     const headers = { ...asked.headers, host, connection: 'close' }
     const to = { hostname, port, path, method: asked.method, headers }
-    const sent = request({ ...to, timeout, agent: false })
-    sent.on('timeout', () => sent.destroy())
+    const sent = request({ ...to, agent: false })
+    const silence = new TimeLimit(silentMs, () => sent.destroy())
+    sent.on('socket', (socket) => socket.on('data', () => silence.refresh()))
+    sent.on('close', () => silence.cancel())
     sent.on('error', () => resolve(undefined))
     sent.on('response', (response) => {
       const { statusCode: status = 502, headers } = response

@@ -15,6 +15,7 @@ import {
 import { SDK_OUTPUT } from '../../../containers/workload/sdk-output.ts'
 import { HELPER, kindOf } from '../../../containers/workload/template.ts'
 import { codeOf, oneLine } from '../engine/errors.ts'
+import { TimeLimit } from '../engine/time-limits.ts'
 import { OutputTail } from './output-tail.ts'
 import { SdkFolder } from './sdk-entries.ts'
 
@@ -75,12 +76,12 @@ export class HostCommands implements CommandRunner, AsyncDisposable {
       let wasStopped = false
       child.once('exit', () => {
         wasStopped = signal.aborted
-        const lingers = setTimeout(() => {
+        const lingers = new TimeLimit(LINGERS_MS, () => {
           stopAll()
           // a daemon has left the group, and would keep them open
           for (const stream of [child.stdout, child.stderr]) stream.destroy()
-        }, LINGERS_MS)
-        child.once('close', () => clearTimeout(lingers))
+        })
+        child.once('close', () => lingers.cancel())
       })
       child.once('close', (code, killedBy) => {
         signal.removeEventListener('abort', stopAll)

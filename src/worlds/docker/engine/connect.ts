@@ -12,9 +12,8 @@ interface Options extends Dockerode.DockerOptions {
   readonly agent?: Agent
 }
 
-export function connect({ url, tls }: EngineAddress, timeout?: number): Dockerode {
-  const options = { ...optionsFor(url, tls), ...(timeout === undefined ? {} : { timeout }) }
-  return withoutEnvironment(() => new Dockerode(options))
+export function connect({ url, tls }: EngineAddress): Dockerode {
+  return withoutEnvironment(() => new Dockerode(optionsFor(url, tls)))
 }
 
 function optionsFor(url: string, tls: EngineTls | undefined): Options {

@@ -3,7 +3,7 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { describe, expect, test } from '@jest/globals'
 import { engineAddresses } from './address.ts'
-import { DockerUnavailable, isOlder, probeEngine } from './find-engine.ts'
+import { DockerUnavailable, findEngine, isOlder, probeEngine } from './find-engine.ts'
 
 describe('where an engine is looked for', () => {
   test('DOCKER_HOST is the only address when it is set', async () => {
@@ -34,6 +34,14 @@ describe('an engine that cannot be used', () => {
     await once(server.listen(0, '127.0.0.1'), 'listening')
     const probe = await probeEngine({ DOCKER_HOST: `tcp://127.0.0.1:${(server.address() as AddressInfo).port}` })
     expect(probe).toMatchObject({ kind: 'refuses', why: expect.stringContaining('is no Docker engine') })
+  })
+
+  test('one that is silent is named, and no connection to it is kept', async () => {
+    // it closes only when nobody is connected
+    await using server = createServer(() => {})
+    await once(server.listen(0, '127.0.0.1'), 'listening')
+    const found = findEngine({ DOCKER_HOST: `tcp://127.0.0.1:${(server.address() as AddressInfo).port}` }, 200)
+    await expect(found).rejects.toMatchObject({ code: 'silent', why: expect.stringContaining('does not answer') })
   })
 
   test('the error is one line that names the remedy', () => {

@@ -38,20 +38,26 @@ export type EngineProbe =
 
 /** 20.10, the oldest that Debian still ships. */
 const OLDEST_API = '1.41'
-const ANSWER_WITHIN_MS = 1_500
+/** Where none listens, that is known at once. One that is busy, wakes up or is behind ssh takes seconds. */
+const ANSWER_WITHIN_MS = 10_000
 
 /**
  * The engine that Docker's own command line would talk to.
- * @throws {DockerUnavailable} when none answers within 1.5 s, or it is older than 20.10
+ * @throws {DockerUnavailable} when none answers in time, or it is older than 20.10
  */
-export async function findEngine(env: Environment = process.env): Promise<Engine> {
-  const tried = await Promise.allSettled((await engineAddresses(env)).map(askEngine))
-  const answered = tried.find((attempt) => attempt.status === 'fulfilled')
-  if (answered) return answered.value
-  throw mostInformative(tried.flatMap((attempt) => (attempt.status === 'rejected' ? [attempt.reason as unknown] : [])))
+export async function findEngine(env: Environment = process.env, withinMs = ANSWER_WITHIN_MS): Promise<Engine> {
+  const failures: unknown[] = []
+  for (const address of await engineAddresses(env)) {
+    try {
+      return await askEngine(address, withinMs)
+    } catch (error) {
+      failures.push(error)
+    }
+  }
+  throw mostInformative(failures)
 }
 
-/** Like findEngine, as a record and without throwing; takes 2 s at most. */
+/** Like findEngine, as a record and without throwing. */
 export async function probeEngine(env: Environment = process.env): Promise<EngineProbe> {
   try {
     const { version, apiVersion, address } = await findEngine(env)
@@ -62,22 +68,24 @@ export async function probeEngine(env: Environment = process.env): Promise<Engin
   }
 }
 
-async function askEngine(address: EngineAddress): Promise<Engine> {
+async function askEngine(address: EngineAddress, withinMs: number): Promise<Engine> {
   const named = { DOCKER_HOST: 'DOCKER_HOST', context: 'the context', default: undefined }[address.from]
   const where = { url: named === undefined ? address.url : `${address.url} (from ${address.from})`, named }
+  const explain = (error: unknown): DockerUnavailable => unavailable(error, where)
+  let calls: EngineCalls | undefined
   try {
-    // asked through a client with a time-out of its own, or a silent engine's socket would keep the process alive
-    const told = await withTimeout(ANSWER_WITHIN_MS, connect(address, ANSWER_WITHIN_MS).version())
+    const docker = connect(address)
+    calls = new EngineCalls(docker, explain)
+    const told = await withTimeout(withinMs, docker.version())
     // etcd has a /version too
     if (typeof told.ApiVersion !== 'string')
       throw new DockerUnavailable('refused', `${where.url} answers, and is no Docker engine`)
     if (isOlder(told.ApiVersion, OLDEST_API)) {
       throw new DockerUnavailable('too-old', `the engine at ${where.url} is ${told.Version}, at least 20.10 is needed`)
     }
-    const docker = connect(address)
     return {
       docker,
-      calls: new EngineCalls(docker, (error) => unavailable(error, where)),
+      calls,
       version: told.Version,
       apiVersion: told.ApiVersion,
       arch: told.Arch,
@@ -85,7 +93,8 @@ async function askEngine(address: EngineAddress): Promise<Engine> {
       desktop: told.Platform?.Name.startsWith('Docker Desktop') ?? false,
     }
   } catch (error) {
-    throw error instanceof DockerUnavailable ? error : unavailable(error, where)
+    calls?.[Symbol.dispose]() // a silent engine's socket would keep the process alive
+    throw error instanceof DockerUnavailable ? error : explain(error)
   }
 }
 

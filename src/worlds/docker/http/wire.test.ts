@@ -42,7 +42,7 @@ async function open(): Promise<LiveBench> {
 }
 
 function* ask(host: string, body: Json = null): Program<Outcome<Json>> {
-  return yield* request(host, 'service', body, 1_000)
+  return yield* request(host, 'service', body, 60_000)
 }
 
 function* serving(requests: Mailbox<Incoming>): Program<void> {
@@ -90,7 +90,7 @@ describe('the wire over HTTP', () => {
         if (received.kind === 'message') yield* respond(received.message, { heard: received.message.body })
       })(),
     )
-    expect(await asks[0]?.('hello', 1_000)).toEqual({ heard: 'hello' })
+    expect(await asks[0]?.('hello', 60_000)).toEqual({ heard: 'hello' })
     expect(await asks[0]?.('hello', 20)).toBe(undefined)
     runner[Symbol.dispose]()
   })

@@ -4,6 +4,7 @@ import { spawn } from 'node:child_process'
 import type { Duplex } from 'node:stream'
 import type { Json } from '../../../runtime/wire.ts'
 import { OutputTail } from '../containers/output-tail.ts'
+import { TimeLimit } from '../engine/time-limits.ts'
 import type { TheirUpdates } from './theirs.ts'
 
 export interface Tell extends Pick<TheirUpdates, 'tell' | 'folder'> {
@@ -39,18 +40,18 @@ export function tellServer(
   const guard = child.stdio[3] as Duplex // a pipe beyond the third goes both ways
   const kill = (): void => void guard.destroy()
   let isLate = false
-  let timer = setTimeout(() => {
+  let limit = new TimeLimit(withinMs, () => {
     isLate = true
     kill()
-  }, withinMs)
+  })
   over.addEventListener('abort', kill)
   for (const stream of [child.stdout, child.stderr]) stream.on('data', (piece: Buffer) => output.add(piece))
   for (const stream of [child.stdin, guard]) stream.on('error', () => {}) // it may not want to know
   child.stdin.end(`${JSON.stringify(change)}\n`)
   child.once('exit', () => {
     guard.end('\n')
-    clearTimeout(timer)
-    timer = setTimeout(() => child.stdio.forEach((stream) => stream?.destroy()), LINGERS_MS)
+    limit.cancel()
+    limit = new TimeLimit(LINGERS_MS, () => child.stdio.forEach((stream) => stream?.destroy()))
   })
   return new Promise<string | undefined>((resolve) => {
     child.once('error', (error) => resolve(`${tell}: ${error.message}`))
@@ -61,7 +62,7 @@ export function tellServer(
       resolve([`'${tell}' ${how}`, output.text.trim()].filter((text) => text !== '').join(': '))
     })
   }).finally(() => {
-    clearTimeout(timer)
+    limit.cancel()
     over.removeEventListener('abort', kill)
   })
 }

@@ -8,6 +8,7 @@ import { NO_V2_STORE } from '../../../../locksmith/both-stores.ts'
 import type { Port } from '../../../../runtime/host.ts'
 import { fail, ok, type Outcome } from '../../../../runtime/operation.ts'
 import { FAILURES, type RangeAnswer, type StoreEnvelope, type Txn, type TxnAnswer } from '../../../../store/contract.ts'
+import { TimeLimit } from '../../engine/time-limits.ts'
 import type { EtcdAccess } from '../access.ts'
 import { askMember, type KeyAnswer, type KeyRequest } from './ask-member.ts'
 
@@ -93,18 +94,18 @@ export class V2Store implements Disposable {
       answers.find(({ kind }) => kind === 'refused') ??
       answers.find(({ kind }) => kind === 'no store') ??
       answers[0] ?? { kind: 'no store' }
-    let late: NodeJS.Timeout | undefined
+    let late: TimeLimit | undefined
     const { urls, othersWithinMs = OTHERS_WITHIN_MS } = this.#options
     const asked = urls.map(async (url) => {
       const answer = await this.#ask(url, request)
       answers.push(answer)
-      if (answer.kind === 'no store') late ??= setTimeout(() => resolve(best()), othersWithinMs)
+      if (answer.kind === 'no store') late ??= new TimeLimit(othersWithinMs, () => resolve(best()))
       if (answer.kind !== 'node' && answer.kind !== 'absent') return
       this.#serving = url
       resolve(answer)
     })
     void Promise.all(asked).then(() => resolve(best()))
-    return promise.finally(() => clearTimeout(late))
+    return promise.finally(() => late?.cancel())
   }
 
   async #ask(url: string, request: KeyRequest): Promise<KeyAnswer> {
