@@ -205,6 +205,12 @@ export class Record extends Operation<void> {
   }
 }
 
+/** A piece that wraps one of the reference may not have passed its mailbox on. That is to end the program, and not the kernel. */
+function aMailbox<T>(given: Mailbox<T> | undefined): Mailbox<T> {
+  if (given?.messages === undefined) throw new TypeError('a mailbox is missing: pass all arguments on, in their order')
+  return given
+}
+
 /** NaN has no place among timers, and would stop all of them. It is refused here, where the stack still has the caller's line. */
 function aTime(ms: number, call: (...given: never[]) => unknown): number {
   if (Number.isNaN(Number(ms)))
@@ -234,15 +240,15 @@ export const join = <T>(task: Task<T>): Operation<Ending<T>> => new Join(task)
 /** Runs programs side by side until one returns, and drops the others. An error of any is thrown here. */
 export const firstOf = <P extends Programs>(programs: P): Operation<Winner<P>> => new FirstOf(programs)
 /** Puts a message into a mailbox, without waiting. */
-export const send = <T>(mailbox: Mailbox<T>, message: T): Operation<void> => new Send(mailbox, message)
+export const send = <T>(mailbox: Mailbox<T>, message: T): Operation<void> => new Send(aMailbox(mailbox), message)
 /** Takes the oldest message, waiting at most `withinMs` milliseconds (for ever when left out). */
 export const receive = <T>(mailbox: Mailbox<T>, withinMs = Infinity): Operation<Received<T>> =>
-  new Receive(mailbox, aTime(withinMs, receive))
+  new Receive(aMailbox(mailbox), aTime(withinMs, receive))
 /**
  * Takes the oldest message, waiting until the time `until()`. If that moves to later meanwhile, the wait lasts longer, without
  * resuming the program. Whoever moves it to earlier must send a message.
  */
 export const receiveUntil = <T>(mailbox: Mailbox<T>, until: () => number): Operation<Received<T>> =>
-  new Receive(mailbox, Infinity, until)
+  new Receive(aMailbox(mailbox), Infinity, until)
 /** Writes an event into the run's history. */
 export const record = <E extends Recordable>(event: E): Operation<void> => new Record(event)

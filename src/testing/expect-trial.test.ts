@@ -260,3 +260,9 @@ test('a fault of one’s own whose probe says something unknown is not taken for
   const tried = expectTrial(reference).toHoldOn({ ...oneReboot, steps }, { faults: [doze], out })
   await expect(tried).rejects.toThrow('its verdict is "not-seen", expected seen')
 })
+
+test('a daemon that does not pass its mailbox on has crashed, and is named', async () => {
+  const mine: Platform = { ...reference, lockDaemon: (context) => reference.lockDaemon(context, undefined as never) }
+  const failure = expectTrial(mine).toHoldOn(oneReboot, { out })
+  await expect(failure).rejects.toThrow(/m\d's lock daemon crashed at \S+ TypeError: a mailbox is missing/)
+})
