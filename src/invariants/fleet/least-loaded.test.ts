@@ -27,6 +27,26 @@ describe('least-loaded', () => {
     expect(about(story.judged(), 'least-loaded')).toEqual({ kind: 'holds', judged: 2 }),
   )
 
+  /** `m1` has one unit, which replaces this one. The others have two. */
+  const besideReplacerOf = (name: string): FleetStory => {
+    const story = new FleetStory().create('new.service', service(`Replaces=${name}`)).run('new.service', 'm1')
+    for (const [unit, machine] of Object.entries({ a: 'm0', b: 'm2', c: 'm0', d: 'm2' }))
+      story.create(`${unit}.service`).run(`${unit}.service`, machine)
+    return story.wait(APART_MS).create(DB).wait(1_000).run(DB, 'm0')
+  }
+
+  test.each(['a.service', 'gone.service'])('is violated all the same where a unit has long replaced %s', (name) =>
+    breaks(besideReplacerOf(name), 'least-loaded', /^db\.service went to m0 .* though m1 could take it/),
+  )
+
+  test('holds where the machine with fewer units has its replacer', () =>
+    expect(about(besideReplacerOf(DB).judged(), 'least-loaded')).toMatchObject({ kind: 'holds' }))
+
+  test('holds where a replacer that waits may be about to make room', () => {
+    const story = oneHasMore().create('new.service', service('Replaces=a.service')).wait(APART_MS).run(DB, 'm0')
+    expect(about(story.judged(), 'least-loaded')).toMatchObject({ kind: 'holds' })
+  })
+
   test('says nothing of a unit that follows another one', () => {
     const follower = oneHasMore(service('MachineOf=a.service')).run(DB, 'm0')
     expect(about(follower.judged(), 'least-loaded')).toEqual({ kind: 'holds', judged: 1 })

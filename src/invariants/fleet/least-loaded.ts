@@ -7,7 +7,7 @@ import type { View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
 import { areInConflict } from '../rules/units.ts'
 import { placementsOf } from './placements.ts'
-import { hasPlaceFor, isPlain, isToHavePlace } from './places.ts'
+import { isNoneBeingReplaced, isToHavePlace, surelyHasPlaceFor } from './places.ts'
 import { registryDuring, registryOf, versionsDuring } from './registry-history.ts'
 
 /**
@@ -31,13 +31,13 @@ export const leastLoaded: Invariant = {
       const doubtful = unsure + unheard.flatMap(({ jobs }) => jobs).length + choosyGlobals(registry)
       if (lighterBy(doubtful).length === 0) return undefined
       const known = registryDuring(view, since, at)
-      if (!known.every(isPlain)) return undefined
+      if (!known.every(isNoneBeingReplaced)) return undefined
       // the units of a machine that was gone were about to go to others, and stay where it is back in time
       const back = [...registry.machines.keys()].filter((id) => known.some(({ machines }) => !machines.has(id)))
       const planned = calledOff(known, registry, unit)
       if (planned.some((other) => areInConflict(unit, other))) return undefined
       const lighter = lighterBy(back.reduce((sum, id) => sum + loadOf(id), doubtful + planned.length))
-      const better = lighter.find((id) => known.every((each) => hasPlaceFor(each, unit, id)))
+      const better = lighter.find((id) => known.every((each) => surelyHasPlaceFor(each, unit, id)))
       if (better === undefined) return undefined
       const says = `${unit.name} went to ${machine} at ${clock(at)}, though ${better} could take it and had fewer units (${loadOf(better)}, not ${load}).`
       return { says, at, events: [event] }

@@ -12,9 +12,22 @@ export const canBeTold = ({ leader, unreadable }: Snapshot): boolean => leader !
 const isAllRead = ({ jobs, unreadable }: Snapshot): boolean =>
   unreadable.length === 0 && [...jobs.values()].every(({ unit }) => unit !== undefined)
 
-/** With units that replace others or cannot be read, `hasPlaceFor` is not all that the engine has to go by. */
-export const isPlain = (registry: Snapshot): boolean =>
-  isAllRead(registry) && [...registry.jobs.values()].every(({ unit }) => unit?.requirements.replaces.length === 0)
+/** No unit may be about to make way for its replacer: each replacer is where it stays, and apart from all that it names. */
+export function isNoneBeingReplaced(registry: Snapshot): boolean {
+  const jobs = [...registry.jobs.values()].filter((job) => isToHavePlace(job) || job.target !== undefined)
+  return jobs.every((job) => {
+    const globs = job.unit?.requirements.replaces ?? []
+    const named = globs.length === 0 ? [] : jobs.filter((other) => other !== job && mayBeNamed(other.name, globs))
+    const isApart = (other: Job): boolean => other.target !== job.target && !other.unit?.requirements.global
+    return named.length === 0 || (stays(registry, job) && named.every(isApart))
+  })
+}
+
+const stays = (registry: Snapshot, job: Job): boolean =>
+  isToHavePlace(job) &&
+  job.target !== undefined &&
+  job.unit.requirements.peers.length === 0 &&
+  hasPlaceFor(registry, job.unit, job.target)
 
 /** It is to be on some machine, or on all: it can be read, and is no template, which is there for others. */
 export const isToHavePlace = (job: Job): job is Job & { readonly unit: Unit } =>
@@ -39,7 +52,7 @@ export function hasPlaceFor(registry: Snapshot, unit: Unit, id: MachineId): bool
 /** In any registry: the machine has a place, and no `Replaces=` can take that away, from the unit or from a peer. */
 export function surelyHasPlaceFor(registry: Snapshot, unit: Unit, id: MachineId): boolean {
   if (!hasPlaceFor(registry, unit, id)) return false
-  if (unit.requirements.peers.length > 0) return isPlain(registry)
+  if (unit.requirements.peers.length > 0 && !isNoneBeingReplaced(registry)) return false
   const keepsItOut = (other: Job): boolean =>
     other.target === id && mayBeNamed(unit.name, other.unit?.requirements.replaces ?? [])
   return isAllRead(registry) && ![...registry.jobs.values()].some(keepsItOut)

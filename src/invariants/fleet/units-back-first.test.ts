@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals'
 import { encodeUnitState } from '../../fleet/registry/codecs.ts'
 import { about, breaks } from '../updates/update-story-fixture.ts'
-import { FleetStory } from './fleet-story-fixture.ts'
+import { FleetStory, service } from './fleet-story-fixture.ts'
 
 const DB = 'db.service'
 /** It goes down with a unit that stays its own. */
@@ -45,14 +45,23 @@ test('but not once that one runs, or has come as far as it will, or is to run no
 })
 
 /** It reboots under the lock, and is in the registry again before any machine has its unit. */
-const unplaced = (): FleetStory => {
-  const story = new FleetStory().create(DB).run(DB, 'm1').wait(5_000).acquire('m1').begin('m1')
+const unplaced = (before = new FleetStory()): FleetStory => {
+  const story = before.create(DB).run(DB, 'm1').wait(5_000).acquire('m1').begin('m1')
   return story.down(DB, 'm1').expire('m1', DB).displace(DB, 'm1').wait(1_000).join('m1')
 }
 
 test('it is violated by a boot that is good while a unit that left the machine waits for one', () => {
   breaks(unplaced().wait(1_000).back('m1'), 'units-back-first', /which ran there before, still waited for a machine\.$/)
   expect(about(unplaced().set(DB, 'inactive').back('m1').judged(), 'units-back-first')).toMatchObject({ kind: 'holds' })
+})
+
+test('a replacer of that unit excuses the boot only of the machine that it is on', () => {
+  const replacedOn = (machine: string): FleetStory =>
+    unplaced(
+      new FleetStory().create('new.service', service(`Replaces=${DB}`), 'loaded').place('new.service', machine),
+    ).back('m1')
+  breaks(replacedOn('m2'), 'units-back-first', /still waited for a machine\.$/)
+  expect(about(replacedOn('m1').judged(), 'units-back-first')).toMatchObject({ kind: 'holds' })
 })
 
 /** The unit runs on the other machine, which says whether it is known not to answer. */

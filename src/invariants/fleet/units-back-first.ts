@@ -25,7 +25,7 @@ import {
 } from './by-subject.ts'
 import { placementsOf } from './placements.ts'
 import { copiesAt } from './copies.ts'
-import { hasPlaceFor, isPlain, isToHavePlace } from './places.ts'
+import { isToHavePlace, surelyHasPlaceFor } from './places.ts'
 import { fleetIdOf, registryAsOf, registryDuring, sharesId } from './registry-history.ts'
 import { isUnusable } from './shown-units.ts'
 import { saysSilent } from './silence.ts'
@@ -136,7 +136,7 @@ function withoutMachine(view: View, { up, id, during }: Absence): string | undef
   const waits = (registry: Snapshot): boolean => {
     const job = registry.jobs.get(up.unit)
     if (!job || !isToHavePlace(job) || job.target !== undefined || job.unit.requirements.global) return false
-    return job.targetState === 'launched' && isPlain(registry) && hasPlaceFor(registry, job.unit, id)
+    return job.targetState === 'launched' && surelyHasPlaceFor(registry, job.unit, id)
   }
   return during.length > 0 && !sharesId(view, id) && during.every(waits) ? ', still waited for a machine' : undefined
 }
