@@ -1,7 +1,7 @@
-// Why the system will not start a command, told before it is tried: what the system itself says then ("no such file or directory")
-// is about another file, or about none.
+// Why the system will not start a command, told before it is tried if that can be: what the system itself says then
+// ("no such file or directory") is about another file, or about none.
 
-import { CannotDo } from '../contract.ts'
+import { CannotDo, type Ended } from '../contract.ts'
 import { HELPER, kindOf, slipIn } from './template.ts'
 
 export interface CommandFile {
@@ -23,6 +23,16 @@ const CHECKS = ['anytime', 'eventually', 'finally'] as const
 /** For where the system says "no such file" of a program that was seen to be there. */
 export const NO_INTERPRETER =
   'what runs it is missing: the program that its first line names, or the C library that it was compiled for'
+
+/** All that `#!/usr/bin/env python3` prints where there is none, in the words of GNU, BSD and BusyBox. */
+const NOT_ON_PATH = /^\S*\benv: (?:can't execute )?['‘]?([^\s'’]+)['’]?: No such file or directory\s*$/
+
+/** @throws CannotDo when only `env` ran: the failure says nothing of the services */
+export function refuseUnstarted(name: string, { code, output }: Ended): void {
+  const missing = code === 127 ? NOT_ON_PATH.exec(output)?.[1] : undefined
+  if (missing !== undefined)
+    throw new CannotDo(`${name} cannot be started: it needs ${missing}, which is not on its PATH`)
+}
 
 /**
  * The executables of a folder; where it has no command itself, those of the folders in it.

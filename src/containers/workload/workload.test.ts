@@ -141,3 +141,15 @@ describe('the rules of test templates', () => {
     expect(clock.now()).toBeLessThan(STORM_MS)
   })
 })
+
+test.each([
+  "/usr/bin/env: 'python3': No such file or directory\n",
+  '/usr/bin/env: ‘python3’: No such file or directory\n',
+  'env: python3: No such file or directory\n',
+  "env: can't execute 'python3': No such file or directory\n",
+])('a check whose interpreter is missing has found nothing out about the services: %j', async (output) => {
+  const ended = (printed: string) =>
+    tried({ serial_driver_a: { takesMs: 500 }, finally_a: { takesMs: 0, code: 127, output: printed } })
+  await expect(ended(output)).rejects.toThrow('finally_a cannot be started: it needs python3, which is not on its PATH')
+  expect((await ended(`a row is lost\n${output}`)).events.at(-1)).toMatchObject({ command: 'finally_a', code: 127 })
+})

@@ -4,6 +4,7 @@
 import type { CommandRunner } from '../contract.ts'
 import { RandomStream } from '../../runtime/random.ts'
 import type { CommandEnded, WorkloadEvent } from './events.ts'
+import { refuseUnstarted } from './executable.ts'
 import { type Plan, checksOf, planOf, turnsOf } from './plan.ts'
 import { readSdkLines } from './sdk-output.ts'
 import { type Template, kindOf, ofOneTemplate, readTemplate } from './template.ts'
@@ -173,9 +174,12 @@ export class Workload {
     const unwanted = AbortSignal.any([this.#stop, ...(enough ? [enough] : [])])
     if (mostMs < Infinity) void clock.sleep(mostMs, done.signal).then(() => late.abort())
     tell({ kind: 'command.started', at: clock.now(), run, command })
-    const ended = await this.#attempt(() =>
-      runner.run(command, AbortSignal.any([unwanted, late.signal]), { [COMMAND_SEED]: this.#seedOf(command) }),
-    )
+    const ended = await this.#attempt(async () => {
+      const env = { [COMMAND_SEED]: this.#seedOf(command) }
+      const end = await runner.run(command, AbortSignal.any([unwanted, late.signal]), env)
+      refuseUnstarted(command, end)
+      return end
+    })
     const because = late.signal.aborted ? 'late' : unwanted.aborted ? 'over' : 'lost'
     done.abort()
     if (!ended) return undefined
