@@ -87,6 +87,24 @@ describe('installed from the tarball', () => {
     expect(await jest()).toContain('1 passed, 1 total')
   })
 
+  test('a test is told of a call without yield* in what it imports', async () => {
+    project.write(
+      'forgetful.mjs',
+      `import { reference, sleep } from 'seatrial'
+      export default { ...reference, *lockDaemon(...all) { sleep(1); yield* reference.lockDaemon(...all) } }`,
+    )
+    project.write(
+      'trial.mjs',
+      `import { expectTrial } from 'seatrial'
+      import mine from './forgetful.mjs'
+      for (const seed of [1, 2]) await expectTrial(mine).toHold({ runs: 1, seed })`,
+    )
+    const said = await project.run('node', 'trial.mjs')
+    expect(said.match(/SeatrialWarning: .*/g)).toEqual([
+      'SeatrialWarning: forgetful.mjs:2: sleep(…) does nothing without yield*',
+    ])
+  })
+
   test.each(releases)('a program written against release %s compiles strictly, and runs', async (release) => {
     const folder = join(project.folder, release)
     mkdirSync(folder)

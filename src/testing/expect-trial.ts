@@ -30,7 +30,7 @@ import {
 } from './options.ts'
 import { testTimeMs, USUAL_MS } from './time-limit.ts'
 import { OpenPromises, tooFewRuns, untried, whyOpen } from './untried.ts'
-import { stackBelow, warn } from './warnings.ts'
+import { stackBelow, warn, warnOfUnyielded } from './warnings.ts'
 
 export type { ToHoldOptions }
 
@@ -80,6 +80,7 @@ export function expectTrial(given: Platform): TrialExpectation {
     refuseWrongSchedule(schedule)
     warn([...refuseSlipsIn(schedule, own), ...unusedPieces(platform, [schedule])], at)
     const time = await timeOfTest(timeoutMs)
+    await warnOfUnyielded(at)
     const tried = runTrialNow(guardedSim, schedule, platform, own)
     const isKept = tried.judgement.verdict === 'holds' || (mayWait && onlyWaits(tried.judgement))
     if (!isKept) throw await failed(platform, { tried, out, ...whyOpen(tried) }, at, time)
@@ -121,6 +122,7 @@ async function huntInTime(platform: Platform, options: ToHoldOptions, at: string
   warn(unusedPieces(platform, [drawn]), at)
   addOwnKinds({ faults, actions })
   const time = await timeOfTest(timeoutMs)
+  await warnOfUnyielded(at)
   const { limitMs, passedMs } = time
   const isEndless = limitMs === Infinity && Number(runs) === Infinity
   const { invariant, invariants = [], tuning, without = [] } = drawn

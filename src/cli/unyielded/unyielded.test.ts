@@ -68,3 +68,17 @@ test('files that it imports are read too, however they were saved, and their gen
     'lead.ts:4: sleep(…) does nothing without yield*',
   ])
 })
+
+test.each(['./part', './part.js'])(
+  'an import that only a test runner or a compiler resolves is followed: %s',
+  (from) => {
+    const files = {
+      'whole.ts': `import { tidy } from '${from}'\ntidy()`,
+      'part.ts': `${mine('renew()')}\nexport function* tidy() {}`,
+    }
+    expect(warningsOf(files)).toEqual([
+      'whole.ts:2: tidy(…) does nothing without yield*',
+      'part.ts:6: renew(…) does nothing without yield*',
+    ])
+  },
+)
