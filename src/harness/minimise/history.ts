@@ -2,7 +2,9 @@
 // written in other words, which other passes get further with.
 
 import type { Event } from '../../history/event.ts'
+import { ownTriggerOf } from '../../history/triggers.ts'
 import { type Step, TRIGGER_EVENTS, type When } from '../../schedule/schedule.ts'
+import { delayOf } from './order.ts'
 import type { Search } from './search.ts'
 
 /** Steps whose trigger did not come, or that were skipped for another reason, go all at once. */
@@ -39,8 +41,14 @@ export function sameInstants({ best, history }: Search, step: Step): readonly Wh
     const event = before.findLast(({ kind }) => kind === on)
     return event ? [{ on, plusMs: since(event) }] : []
   })
-  return [{ at: since(storm) }, ...causes.toSorted((one, other) => one.plusMs - other.plusMs).slice(0, MOST_CAUSES)]
+  const lastOfOwn = new Map(before.map((event) => [ownTriggerOf(event)?.on, event]))
+  const own = [...lastOfOwn].flatMap(([on, event]) => (on === undefined ? [] : [{ on, plusMs: since(event) }]))
+  // apart, so that a platform that records much does not crowd out the others
+  return [{ at: since(storm) }, ...nearest(causes), ...nearest(own)]
 }
+
+const nearest = (causes: readonly When[]): readonly When[] =>
+  causes.toSorted((one, other) => delayOf(one) - delayOf(other)).slice(0, MOST_CAUSES)
 
 /**
  * A step may do no more than keep the run from ending before something falls due. Its reader would look for its part in the story, so

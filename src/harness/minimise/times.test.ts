@@ -1,4 +1,5 @@
 import { expect, test } from '@jest/globals'
+import type { Event } from '../../history/event.ts'
 import { QUICK } from '../../machine/tuning.ts'
 import { cluster } from '../../schedule/arbitrary.ts'
 import type { Schedule } from '../../schedule/schedule.ts'
@@ -32,4 +33,25 @@ test('a time ends at the least that its kind of step takes, so that the file of 
     keepTopology: true,
   })
   expect(schedule.steps).toMatchObject([{ skewMs: 5_000 }])
+})
+
+test('an odd time gives way to the event of one’s own that the step has to meet', () => {
+  const steps = [{ when: { at: 1_347 }, do: 'ask-reboot', machine: 'm0' }] as const
+  const find: Schedule = {
+    seatrial: 'schedule',
+    version: 1,
+    seed: 0,
+    topology: cluster({ both: 1 }),
+    tuning: QUICK,
+    steps,
+  }
+  const events = [
+    { kind: 'phase', phase: 'storm', at: 1_000 },
+    { kind: 'mine.elected', own: true, source: 'm0.1', at: 2_345 },
+    { kind: 'step.applied', step: 1, at: 2_347 },
+  ] as unknown as Event[]
+  const fails = (each: Schedule): boolean =>
+    each.steps.some(({ when }) => ('at' in when ? when.at === 1_347 : when.on === 'own:mine.elected'))
+  const { schedule } = minimise(find, fails, { keepTopology: true, history: () => events })
+  expect(schedule.steps).toMatchObject([{ when: { on: 'own:mine.elected', plusMs: 0 } }])
 })
