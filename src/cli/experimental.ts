@@ -1,11 +1,11 @@
 // Node warns at the first use of a part of it that it calls experimental. That is of no use to people who only type a command.
 
 export function withoutWarning<T>(use: () => T): T {
-  const emitWarning = process.emitWarning.bind(process)
+  const { emitWarning } = Object.getOwnPropertyDescriptors(process) // itself, and no copy: it may be a test's spy
   process.emitWarning = () => {}
   try {
     return use()
   } finally {
-    process.emitWarning = emitWarning
+    Object.defineProperties(process, { emitWarning })
   }
 }
