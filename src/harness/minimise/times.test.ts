@@ -5,9 +5,17 @@ import { cluster } from '../../schedule/arbitrary.ts'
 import type { Schedule } from '../../schedule/schedule.ts'
 import { minimise } from './minimise.ts'
 
+const onOneMachine = (steps: Schedule['steps'], tuning: Schedule['tuning'] = QUICK): Schedule => ({
+  seatrial: 'schedule',
+  version: 1,
+  seed: 0,
+  topology: cluster({ both: 1 }),
+  tuning,
+  steps,
+})
+
 function shrunkStormMs(stormMs: number, keepTopology: boolean): number {
-  const setting = { topology: cluster({ both: 1 }), tuning: { ...QUICK, stormMs } }
-  const find: Schedule = { seatrial: 'schedule', version: 1, seed: 0, ...setting, steps: [] }
+  const find = onOneMachine([], { ...QUICK, stormMs })
   return minimise(find, ({ tuning }) => tuning.stormMs > 64_000, { keepTopology }).schedule.tuning.stormMs
 }
 
@@ -21,14 +29,7 @@ test('the storm of a cluster of one’s own stays as it is', () => {
 
 test('a time ends at the least that its kind of step takes, so that the file of the find opens', () => {
   const steps = [{ when: { at: 0 }, do: 'set-clock', machine: 'm0', skewMs: 7_200_000, forMs: 1_000 }] as const
-  const find: Schedule = {
-    seatrial: 'schedule',
-    version: 1,
-    seed: 0,
-    topology: cluster({ both: 1 }),
-    tuning: QUICK,
-    steps,
-  }
+  const find = onOneMachine(steps)
   const { schedule } = minimise(find, (each) => each.steps.some((step) => 'skewMs' in step && step.skewMs > 0), {
     keepTopology: true,
   })
@@ -37,14 +38,7 @@ test('a time ends at the least that its kind of step takes, so that the file of 
 
 test('an odd time gives way to the event of one’s own that the step has to meet', () => {
   const steps = [{ when: { at: 1_347 }, do: 'ask-reboot', machine: 'm0' }] as const
-  const find: Schedule = {
-    seatrial: 'schedule',
-    version: 1,
-    seed: 0,
-    topology: cluster({ both: 1 }),
-    tuning: QUICK,
-    steps,
-  }
+  const find = onOneMachine(steps)
   const events = [
     { kind: 'phase', phase: 'storm', at: 1_000 },
     { kind: 'mine.elected', own: true, source: 'm0.1', at: 2_345 },
