@@ -1,6 +1,6 @@
 // The control server of `seatrial up` before machines that only say what they were asked.
 
-import { createServer } from 'node:http'
+import { createServer, type RequestListener } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { type Order, Orders } from '../../harness/orders.ts'
 import { TOPOLOGIES } from '../../machine/topologies.ts'
@@ -9,22 +9,23 @@ import type { Step } from '../../schedule/schedule.ts'
 import { ControlServer } from './up-control-server.ts'
 import { UpPorts } from './up-ports.ts'
 
-/** A machine's server, which answers with its name and the request, or closes the connection. */
-export async function machine(name: string, answers: boolean, status = 203) {
+/** A machine's server, and the paths that it was asked for. */
+export async function serving(answer: (...request: Parameters<RequestListener>) => unknown) {
   const heard: (string | undefined)[] = []
   const server = createServer((asked, reply) => {
     heard.push(asked.url)
-    if (answers) reply.writeHead(status, { 'x-machine': name }).end(`${asked.method} ${asked.url}`)
-    else reply.destroy()
+    answer(asked, reply)
   })
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
-  return {
-    url,
-    asked: heard,
-    [Symbol.asyncDispose]: () => new Promise<void>((resolve) => void server.close(() => resolve())),
-  }
+  return { url, asked: heard, [Symbol.asyncDispose]: () => server[Symbol.asyncDispose]() }
 }
+
+/** One that answers with its name and the request, or closes the connection. */
+export const machine = (name: string, answers: boolean, status = 203) =>
+  serving((asked, reply) =>
+    answers ? reply.writeHead(status, { 'x-machine': name }).end(`${asked.method} ${asked.url}`) : reply.destroy(),
+  )
 
 export async function opened(
   machines: readonly { readonly url: string }[],

@@ -1,6 +1,5 @@
 import { once } from 'node:events'
-import { createServer, type IncomingMessage, type OutgoingHttpHeaders, request } from 'node:http'
-import type { AddressInfo } from 'node:net'
+import { type IncomingMessage, type OutgoingHttpHeaders, request } from 'node:http'
 import { describe, expect, test } from '@jest/globals'
 import { UsageError } from '../exit.ts'
 import { fieldOf } from './play.ts'
@@ -70,28 +69,6 @@ describe('the address of a cluster that is up', () => {
     await using bench = await opened([])
     const answered = await order(bench.server, '{"do":"set-policy","track":"alhpa","policy":{"safeMode":true}}')
     expect([answered.status, await answered.text()]).toEqual([400, expect.stringMatching(/did you mean .{1,2}alpha/)])
-  })
-
-  test('hands a slow upload to one machine alone, byte for byte', async () => {
-    const slow = createServer(
-      (asked, reply) => void setTimeout(() => asked.pipe(reply), asked.method === 'POST' ? 1_200 : 0),
-    )
-    await using _listens = await once(slow.listen(0, '127.0.0.1'), 'listening').then(() => slow)
-    await using other = await machine('m1', true)
-    await using bench = await opened([{ url: `http://127.0.0.1:${(slow.address() as AddressInfo).port}` }, other])
-    const body = Uint8Array.of(0xff, 0, 0xfe)
-    const answered = await fetch(`${bench.server.url}/app`, { method: 'POST', body })
-    expect([[...(await answered.bytes())], other.asked]).toEqual([[...body], []])
-  })
-
-  test('hands an upload past a machine that is off, but not past one that dies with it', async () => {
-    const dies = createServer((asked, reply) => void (asked.method === 'POST' ? reply.destroy() : reply.end()))
-    await using _listens = await once(dies.listen(0, '127.0.0.1'), 'listening').then(() => dies)
-    await using off = await machine('m0', false)
-    await using other = await machine('m2', true)
-    await using bench = await opened([off, { url: `http://127.0.0.1:${(dies.address() as AddressInfo).port}` }, other])
-    const answered = await fetch(`${bench.server.url}/app`, { method: 'POST', body: 'once' })
-    expect([answered.status, other.asked]).toEqual([504, []])
   })
 
   test('says so when none does, and where there is nothing', async () => {

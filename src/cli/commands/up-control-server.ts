@@ -19,17 +19,7 @@ import { refusalOf } from '../../worlds/docker/http/browser-guard.ts'
 import { UsageError } from '../exit.ts'
 import { adminOrderOf, mayChangeUpdates } from './admin-order.ts'
 import { orderOf } from './fleet-order.ts'
-import {
-  type Answer,
-  NOBODY_KNOWS,
-  sendRequest,
-  type SendRequest,
-  bodyOf,
-  forward,
-  sendJson,
-  fleetAnswers,
-  refuse,
-} from './up-forward.ts'
+import { type Answer, bodyOf, type Change, forward, refuse, sendJson } from './up-forward.ts'
 import { appRequest, type UpPorts } from './up-ports.ts'
 
 export interface ControlServerOptions {
@@ -51,6 +41,9 @@ export interface OrderReply {
 type Outcome = OrderReply & { readonly isUnknown?: boolean }
 
 const NO_ANSWER = { outcome: 'unknown', detail: 'no answer' } as const
+
+/** It is answered only by a machine that reaches its store, as it must for a change. */
+const FLEET_PROBE = { method: 'GET', path: '/fleet/v1/machines' }
 
 const usageOf = (topology: Topology): string =>
   [
@@ -130,12 +123,12 @@ export class ControlServer implements AsyncDisposable {
     if (pathname === '/steps') await this.#order(asked, reply)
     else if (pathname === '/addresses') sendJson(reply, 200, ports.all())
     else if ((app || isForFleet) && !hasFleet(topology)) refuse(reply, 502, 'no machine of this cluster runs fleet')
-    else if (app) await forward(asked, reply, await ports.app(app.port), app.path)
+    else if (app) await forward(asked, reply, { servers: await ports.app(app.port), path: app.path })
     else if (isForFleet) {
-      const fleets = machines.flatMap(({ fleet }) => fleet ?? [])
-      await forward(withoutOrigin(asked), reply, fleets, url, this.#askFleet)
+      const servers = machines.flatMap(({ fleet }) => fleet ?? [])
+      await forward(withoutOrigin(asked), reply, { servers, path: url, probe: FLEET_PROBE, via: this.#askFleet })
     } else if (/^\/(?:admin|v1\/update)(?:\/|$)/.test(pathname) && updates !== undefined) {
-      await forward(withoutOrigin(asked), reply, [updates], url, this.#askUpdates)
+      await forward(withoutOrigin(asked), reply, { servers: [updates], path: url, via: this.#askUpdates })
     } else reply.writeHead(404, { 'content-type': 'text/plain; charset=utf-8' }).end(`${usageOf(topology)}\n`)
   }
 
@@ -177,43 +170,32 @@ export class ControlServer implements AsyncDisposable {
     return { ...outcome, says: `${outcome.says}; but ${why}` }
   }
 
-  /**
-   * Forwards a request to a machine's fleet API. If it changes something, it is also recorded as a step with that machine, so that
-   * the run can be replayed. Whether the machine answers is checked first: a step without an outcome is of no use, and would
-   * delay the next ones in a replay.
-   */
-  readonly #askFleet: SendRequest = async (target, asked, body) => {
+  /** Records a change through a machine's fleet API as a step with that machine, so that the run can be replayed. */
+  readonly #askFleet = (change: Change): Promise<Answer | undefined> => {
+    const { asked, body, server } = change
     const { ports, orders, topology } = this.#options
-    const machine = ports
-      .all()
-      .machines.find(({ fleet }) => fleet !== undefined && new URL(fleet).host === target.server.host)
+    const machine = ports.all().machines.find(({ fleet }) => fleet === server)
     const contentTypes = asked.headersDistinct['content-type'] ?? []
     const request = { method: asked.method ?? '', target: asked.url ?? '', contentTypes, body: body.toString() }
     const step = machine && orders.open ? orderOf(request, machine.id, { topology, steps: orders.steps }) : undefined
-    const send = (): Promise<Answer | undefined> => sendRequest(target, asked, body)
-    if (!step) return ['PUT', 'PATCH', 'DELETE'].includes(request.method) ? this.#unnoted(asked, send) : send()
-    if (!(await fleetAnswers(target.server))) return undefined
-    return this.#asStep(step, asked, send, answeredBy)
+    if (step) return this.#asStep(step, change, answeredBy)
+    return ['PUT', 'PATCH', 'DELETE'].includes(request.method) ? this.#unnoted(change) : change.send()
   }
 
   /** The same for the update server. */
-  readonly #askUpdates: SendRequest = (target, asked, body) => {
+  readonly #askUpdates = (change: Change): Promise<Answer | undefined> => {
     const { orders, topology } = this.#options
-    const step = orders.open ? adminOrderOf(asked, body, topology) : undefined
-    const send = (): Promise<Answer | undefined> => sendRequest(target, asked, body)
+    const step = orders.open ? adminOrderOf(change.asked, change.body, topology) : undefined
     if (step && slipIn(step, this.#options) === undefined) {
-      return this.#asStep(step, asked, send, (status, says) => answeredByAdmin(status, says.trim()))
+      return this.#asStep(step, change, (status, says) => answeredByAdmin(status, says.trim()))
     }
-    return mayChangeUpdates(asked) ? this.#unnoted(asked, send) : send()
+    return mayChangeUpdates(change.asked) ? this.#unnoted(change) : change.send()
   }
 
   /** Sends a change that is no step, and says so unless it was refused: else a replay plays something else, and nobody knows. */
-  async #unnoted(
-    { method, url }: IncomingMessage,
-    send: () => Promise<Answer | undefined>,
-  ): Promise<Answer | undefined> {
+  async #unnoted({ asked: { method, url }, send }: Change): Promise<Answer | undefined> {
     const answer = await send()
-    if (answer && (answer.status < 300 || answer.status >= 500)) {
+    if (!answer || answer.status < 300 || answer.status >= 500) {
       this.#options.mind(printableLine(`${method} ${url} is not noted as a step: a replay will lack it`))
     }
     return answer
@@ -222,18 +204,15 @@ export class ControlServer implements AsyncDisposable {
   /** Has the request sent in place of the step's own. */
   #asStep(
     step: Step,
-    asked: IncomingMessage,
-    send: () => Promise<Answer | undefined>,
+    change: Change,
     meaning: (status: number, body: string) => Answered,
   ): Promise<Answer | undefined> {
     const { promise, resolve } = Promise.withResolvers<Answer | undefined>()
     const number = this.#options.orders.add(step, (answered) => {
-      resolve(send())
-      void promise.then((answer) =>
-        answered(answer && answer !== NOBODY_KNOWS ? meaning(answer.status, answer.body.toString()) : NO_ANSWER),
-      )
+      resolve(change.send())
+      void promise.then((answer) => answered(answer ? meaning(answer.status, answer.body.toString()) : NO_ANSWER))
     })
-    return number === undefined ? this.#unnoted(asked, send) : promise
+    return number === undefined ? this.#unnoted(change) : promise
   }
 
   #outcomeOf(step: number): PromiseWithResolvers<Outcome> {

@@ -3,18 +3,16 @@
 
 import { type IncomingHttpHeaders, type IncomingMessage, request, type ServerResponse } from 'node:http'
 import { buffer } from 'node:stream/consumers'
-import { abortedAfter, TimeLimit } from '../../worlds/docker/engine/time-limits.ts'
+import { TimeLimit, withTimeout } from '../../worlds/docker/engine/time-limits.ts'
 
 const MOST_BYTES = 1024 * 1024
 
-/** How long one machine may be silent before the next is asked. */
-const SILENT_MS = 1_000
-
-/** What must not be done twice goes to a machine that was heard just before, is waited for, and is not asked of the next. */
-const DONE_ONCE = new Set(['POST', 'PATCH'])
-const BUSY_MS = 5_000
+/** How long one machine may be silent before the next is asked as well, and before it is given up. */
+const HEDGE_MS = 1_000
 const PATIENCE_MS = 30_000
-export const NOBODY_KNOWS: Answer = { status: 504, headers: {}, body: Buffer.alloc(0) }
+
+const SAFE_METHODS = new Set(['GET', 'HEAD', 'OPTIONS'])
+const UNAVAILABLE = 503
 
 export interface Answer {
   readonly status: number
@@ -22,31 +20,71 @@ export interface Answer {
   readonly body: Buffer
 }
 
-/** Where a request goes: the server, and the path there, which is passed on unchanged. */
-export interface Target {
-  readonly server: URL
+interface Request {
+  readonly method: string
   readonly path: string
+  readonly headers?: IncomingHttpHeaders
+  readonly body?: Buffer
 }
 
-/** Forwards a request. Undefined: the server does not answer, or closes the connection too early. */
-export type SendRequest = (target: Target, asked: IncomingMessage, body: Buffer) => Promise<Answer | undefined>
+/** A request that may change something, and the one server that is to get it. */
+export interface Change {
+  readonly asked: IncomingMessage
+  readonly body: Buffer
+  readonly server: string
+  /** Undefined: no answer came, and it may have been made. */
+  readonly send: () => Promise<Answer | undefined>
+}
 
-/** Forwards a request to the first of these servers that answers. */
-export async function forward(
-  asked: IncomingMessage,
-  reply: ServerResponse,
-  to: readonly string[],
-  path: string,
-  via: SendRequest = sendRequest,
-): Promise<void> {
+export interface Route {
+  readonly servers: readonly string[]
+  /** Is passed on unchanged. */
+  readonly path: string
+  /** Shows that a server is there: Docker accepts a connection for a machine that is off, and closes it as one does that dies. */
+  readonly probe?: Request
+  /** Sends a change, and may take note of it. */
+  readonly via?: (change: Change) => Promise<Answer | undefined>
+}
+
+/**
+ * Forwards a request to the first of the servers that answers. A change goes to one alone, even a PUT: a slow server would make it
+ * again after the client's next one, and so undo that.
+ */
+export async function forward(asked: IncomingMessage, reply: ServerResponse, route: Route): Promise<void> {
+  const { servers, path, probe = { method: 'OPTIONS', path: '/' }, via = (change) => change.send() } = route
   const body = await bodyOf(asked)
-  for (const url of to) {
-    const answer = await via({ server: new URL(url), path }, asked, body)
-    if (answer === NOBODY_KNOWS)
-      return refuse(reply, answer.status, 'the machine does not answer, and may have done it')
-    if (answer) return void reply.writeHead(answer.status, answer.headers).end(answer.body)
+  const whole = { method: asked.method ?? '', path, headers: asked.headers, body }
+  const isSafe = SAFE_METHODS.has(whole.method)
+  const heard = await hedged(servers, isSafe ? whole : probe)
+  if (!heard) return refuse(reply, 502, 'none of the machines answers')
+  const { server } = heard
+  const answer = isSafe ? heard.answer : await via({ asked, body, server, send: () => send(server, whole) })
+  if (!answer) return refuse(reply, 504, 'the machine does not answer, and may have done it')
+  reply.writeHead(answer.status, answer.headers).end(answer.body)
+}
+
+interface Heard {
+  readonly server: string
+  readonly answer: Answer
+}
+
+/** Asks one after the other, and goes on listening to the slow ones. That one is unavailable counts only for want of a better answer. */
+async function hedged(servers: readonly string[], what: Request): Promise<Heard | undefined> {
+  const first = Promise.withResolvers<Heard>()
+  const asked: Promise<undefined>[] = []
+  let unavailable: Heard | undefined
+  using open = new DisposableStack()
+  for (const server of servers) {
+    const { signal } = open.adopt(new AbortController(), (each) => each.abort())
+    const over = send(server, what, signal).then((answer): undefined => {
+      if (answer?.status === UNAVAILABLE) unavailable ??= { server, answer }
+      else if (answer) first.resolve({ server, answer })
+    })
+    asked.push(over)
+    const heard = await withTimeout(HEDGE_MS, Promise.race([first.promise, over])).catch(() => undefined)
+    if (heard) return heard
   }
-  refuse(reply, 502, 'none of the machines answers')
+  return unavailable ?? (await Promise.race([first.promise, Promise.all(asked).then(() => unavailable)]))
 }
 
 /** @throws RangeError where it is longer than is read */
@@ -55,35 +93,18 @@ export async function bodyOf(message: IncomingMessage): Promise<Buffer> {
   return buffer(message)
 }
 
-/** Whether the machine's fleet API answers, by its cheapest request. */
-export async function fleetAnswers(server: URL): Promise<boolean> {
-  const headers = { connection: 'close' } // a reused connection may lead to an earlier boot
-  return abortedAfter(SILENT_MS, async (signal) => {
-    const answer = await fetch(new URL('/fleet/v1/discovery', server), { headers, signal })
-    await answer.text() // else the connection stays open
-    return answer.ok
-  }).catch(() => false)
-}
-
-export async function sendRequest(target: Target, asked: IncomingMessage, body: Buffer): Promise<Answer | undefined> {
-  if (!DONE_ONCE.has(asked.method ?? '')) return send(target, asked, body, SILENT_MS)
-  // Docker accepts a connection for a machine that is off, and closes it just as one does that dies at its work
-  const isThere = await send({ ...target, path: '/' }, { method: 'OPTIONS', headers: {} }, Buffer.alloc(0), BUSY_MS)
-  return isThere && ((await send(target, asked, body, PATIENCE_MS)) ?? NOBODY_KNOWS)
-}
-
+/** Undefined: the server does not answer, or closes the connection too early. */
 function send(
-  { server, path }: Target,
-  asked: Pick<IncomingMessage, 'method' | 'headers'>,
-  body: Buffer,
-  silentMs: number,
+  server: string,
+  { method, path, headers, body }: Request,
+  signal?: AbortSignal,
 ): Promise<Answer | undefined> {
   return new Promise((resolve) => {
-    const { hostname, port, host } = server
-    const headers = { ...asked.headers, host, connection: 'close' }
-    const to = { hostname, port, path, method: asked.method, headers }
-    const sent = request({ ...to, agent: false })
-    const silence = new TimeLimit(silentMs, () => sent.destroy())
+    const { hostname, port, host } = new URL(server)
+    // a reused connection may lead to an earlier boot
+    const to = { hostname, port, path, method, headers: { ...headers, host, connection: 'close' } }
+    const sent = request({ ...to, agent: false, signal })
+    const silence = new TimeLimit(PATIENCE_MS, () => sent.destroy())
     sent.on('socket', (socket) => socket.on('data', () => silence.refresh()))
     sent.on('close', () => silence.cancel())
     sent.on('error', () => resolve(undefined))
