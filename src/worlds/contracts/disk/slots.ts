@@ -4,7 +4,7 @@ import { expect } from '@jest/globals'
 import { FACTORY_VERSION } from '../../../machine/topology.ts'
 import type { SlotName } from '../../../history/event.ts'
 import { discardPayloads, readSlot, unpackPayload } from '../../../updates/engine/ports.ts'
-import { type DiskBench, type DiskMachine, fetched, only, promise, type Published } from './bench.ts'
+import { type DiskBench, type DiskMachine, fetched, impaired, only, promise, type Published } from './bench.ts'
 
 const AS_DELIVERED = { version: FACTORY_VERSION, payload: null }
 
@@ -24,6 +24,16 @@ export function slotPromises(bench: () => DiskBench): void {
     }
   })
 
+  promise('an altered payload is unpacked: to refuse it is up to the engine', bench, async (machine, server) => {
+    const [corrupt, sound] = [await server.publish('2.0.0', 'corrupt'), await server.publish('2.1.0', 'boots')]
+    await fetched(machine, corrupt)
+    await impaired(server, 'corrupted', () => fetched(machine, sound))
+    for (const release of [corrupt, sound]) {
+      expect(await unpack(machine, release, 'b')).toMatchObject({ kind: 'ok', value: { version: release.version } })
+      expect(await read(machine, 'b')).not.toEqual(contentOf(release))
+    }
+  })
+
   promise('what was not downloaded, or is no archive, is not unpacked', bench, async (machine, server) => {
     const release = await server.publish('2.0.0', 'boots')
     expect(await unpack(machine, release, 'b')).toMatchObject({ kind: 'fail' })
@@ -36,13 +46,14 @@ export function slotPromises(bench: () => DiskBench): void {
     expect([await read(machine, 'a'), await read(machine, 'b')]).toEqual([AS_DELIVERED, undefined])
   })
 
-  promise('a power cut in the middle leaves the slot empty, or written whole', bench, async (machine, server) => {
+  promise('a power cut in the middle leaves the slot empty, or one release whole', bench, async (machine, server) => {
     const [before, after] = [await server.publish('2.0.0', 'boots'), await server.publish('2.1.0', 'boots')]
     for (const release of [before, after]) await fetched(machine, release)
     for (const afterMs of [5, 20, 60]) {
       await unpack(machine, before, 'b')
       await machine.interrupt({ kind: 'unpack', sha256: after.sha256, slot: 'b' }, afterMs)
-      expect([undefined, contentOf(after)]).toContainEqual(await read(machine, 'b'))
+      // on a busy host the power may go before the disk has begun; each world has a test of the middle itself
+      expect([contentOf(before), undefined, contentOf(after)]).toContainEqual(await read(machine, 'b'))
       expect(await read(machine, 'a')).toEqual(AS_DELIVERED)
     }
     expect(await unpack(machine, after, 'b')).toEqual({ kind: 'ok', value: contentOf(after) })

@@ -121,17 +121,17 @@ describe('a download', () => {
 })
 
 describe('payloads over HTTP', () => {
-  test('the same bytes are wrong wherever a corrupted download begins', async () => {
+  test.each([
+    [0, 4],
+    [40_000, 40_000],
+    [BYTES.length - 1, BYTES.length - 1],
+  ])('a corrupted download that begins at byte %d has byte %d wrong', async (start, wrong) => {
     await using bench_ = await bench()
-    const { files, fetched, got } = bench_
-    files.corrupted = true
-    await fetched()
-    const whole = got()
-    const wrong = [...whole.keys()].filter((at) => whole[at] !== BYTES[at])
-    expect(wrong).toEqual([16_383, 32_767, 49_151, 65_535, 81_919, 98_303])
-    writeFileSync(bench_.path, whole.subarray(0, 40_000))
-    await fetched()
-    expect(got().equals(whole)).toBe(true)
+    await bench_.fetched()
+    bench_.files.corrupted = true
+    writeFileSync(bench_.path, BYTES.subarray(0, start))
+    await bench_.fetched()
+    expect([...bench_.got()].flatMap((byte, at) => (byte === BYTES[at] ? [] : at))).toEqual([wrong])
   })
 
   test('only whoever may brings them, and no name leads out of the folder', async () => {

@@ -65,6 +65,15 @@ describe('a slot', () => {
     expect(contentOf(root, 'a')).toEqual({ version: '1.0.0', payload: null })
   })
 
+  test('has no content while its files are those of another release, when the power may go', async () => {
+    await using bench_ = await bench()
+    const { root, put } = bench_
+    put(GOOD)
+    const meanwhile: unknown[] = []
+    put(archiveOf({ 'release.json': '{"version":"2.1.0"}' }), () => meanwhile.push(contentOf(root, 'b')) > 0)
+    expect(meanwhile).toEqual([undefined])
+  })
+
   test('is not finished for somebody who is gone', async () => {
     await using bench_ = await bench()
     const { root, put } = bench_

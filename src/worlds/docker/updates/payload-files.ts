@@ -9,8 +9,11 @@ import { pipeline } from 'node:stream/promises'
 const PATH = /^\/payloads\/([^/?]+)$/
 const NAME = /^\w[\w.+-]{0,199}$/
 
-/** One byte in so many is wrong. */
-const WRONG_EVERY = 16 * 1024
+/**
+ * The byte that is wrong in an altered payload: of the date in gzip's header, which its checksum leaves out (RFC 1952, 2.3). With
+ * one of its contents the archive could not be unpacked, and an engine that verifies nothing would pass.
+ */
+export const UNCHECKED_BYTE = 4
 
 export class PayloadFiles {
   readonly #folder: string
@@ -65,14 +68,14 @@ export class PayloadFiles {
     await pipeline(createReadStream(path, { start }), this.#leaving(start), response).catch(() => {}) // the client has gone
   }
 
-  /** Corrupts the same bytes of a payload in every download, whichever range it asks for. */
+  /** Counts what is sent, and corrupts it. A download that resumes behind the unchecked byte has its first one wrong. */
   #leaving(start: number): Transform {
     const { corrupted } = this
     let at = start
     return new Transform({
       transform: (chunk: Buffer, _encoding, done) => {
         this.sent += chunk.length
-        if (corrupted) alter(chunk, at)
+        if (corrupted) alter(chunk, Math.max(UNCHECKED_BYTE, start) - at)
         at += chunk.length
         done(null, chunk)
       },
@@ -88,9 +91,8 @@ function decoded(name: string): string {
   }
 }
 
-/** @param at the chunk's place in the payload */
-function alter(chunk: Buffer, at: number): void {
-  for (let i = WRONG_EVERY - 1 - (at % WRONG_EVERY); i < chunk.length; i += WRONG_EVERY) {
-    chunk[i] = (chunk[i] as number) ^ 0xff
-  }
+/** Inverts the byte at this place, if they have it. */
+export function alter(bytes: Buffer, at: number): void {
+  const byte = bytes[at]
+  if (byte !== undefined) bytes[at] = byte ^ 0xff
 }

@@ -5,6 +5,7 @@ import { createHash, generateKeyPairSync, type KeyObject, sign } from 'node:cryp
 import type { Behaviour, DeclaredRelease } from '../../world.ts'
 import type { PodPlatform } from '../in-container/config.ts'
 import { releaseArchive } from './archive.ts'
+import { alter, UNCHECKED_BYTE } from './payload-files.ts'
 
 export interface BuiltRelease {
   readonly declared: DeclaredRelease
@@ -52,8 +53,7 @@ function servedFor(behaviour: Behaviour, archive: Buffer): Buffer | undefined {
   switch (behaviour) {
     case 'corrupt': {
       const altered = Buffer.from(archive)
-      for (let at = Math.floor(altered.length / 2), n = 0; n < 16; n++)
-        altered[at + n] = (altered[at + n] as number) ^ 0xff
+      alter(altered, UNCHECKED_BYTE)
       return altered
     }
     case 'truncated':
