@@ -180,11 +180,9 @@ const untilTried = (
   expected: 'lost' | 'answered',
   tuning: Tuning,
 ): Program<Observation> =>
-  untilSeen(
-    tuning,
-    () => tried(machine, calls, expected, tuning),
-    ({ verdict }) => verdict !== 'inconclusive',
-  )
+  untilSeen(tuning, () => tried(machine, calls, expected, tuning), {
+    isEnough: ({ verdict }) => verdict !== 'inconclusive',
+  })
 
 /** The machine makes a call that changes nothing, the way that its programs go. Such a call is lost too, and does not count. */
 function* tried(machine: string, calls: Calls, expected: 'lost' | 'answered', tuning: Tuning): Program<Observation> {

@@ -25,30 +25,42 @@ export function answering(what: string, probe: Probe): Observation {
     : { verdict: 'unseen', evidence: `${what} does not answer` }
 }
 
+/** What is not seen spoils the whole trial, and a container on a busy host may take this long to start. */
+const GRACE_MS = 60_000
+
+interface Looking {
+  /** Ends it; absent: only what was to be seen does. */
+  readonly isEnough?: (observation: Observation) => boolean
+  /** How much longer it looks before it settles for `unseen`. */
+  readonly graceMs?: number
+}
+
 /** Waits until it answers. */
-export const answersAgain = (
+export function answersAgain(
   what: string,
   probe: () => Operation<Probe> | Program<Probe>,
   tuning: Tuning,
-): Program<Observation> =>
-  untilSeen(tuning, function* () {
+  looking: Looking = {},
+): Program<Observation> {
+  function* look(): Program<Observation> {
     return answering(what, yield* probe())
-  })
+  }
+  return untilSeen(tuning, look, looking)
+}
 
 /**
  * Looks again and again, for as long as what it waits for may take to show.
- * @param isEnough ends it; absent: only what was to be seen does
  * @returns what it saw last
  */
 export function* untilSeen(
   tuning: Tuning,
   look: () => Program<Observation>,
-  isEnough = ({ verdict }: Observation): boolean => verdict === 'seen',
+  { isEnough = ({ verdict }) => verdict === 'seen', graceMs = GRACE_MS }: Looking = {},
 ): Program<Observation> {
   const deadline = (yield* now()) + observeMs(tuning)
   for (;;) {
     const seen = yield* look()
-    if (isEnough(seen) || (yield* now()) >= deadline) return seen
+    if (isEnough(seen) || (yield* now()) >= deadline + (seen.verdict === 'unseen' ? graceMs : 0)) return seen
     yield* sleep(Math.ceil(tuning.bootMs / 4))
   }
 }

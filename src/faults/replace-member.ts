@@ -53,7 +53,7 @@ export function* takenIn(member: string, machine: string, tuning: Tuning): Progr
   const deadline = (yield* now()) + tuning.stormMs
   for (;;) {
     const could = (yield* revisionNow()) !== undefined
-    const seen = yield* answersAgain(member, () => probeMember(machine), tuning)
+    const seen = yield* answersAgain(member, () => probeMember(machine), tuning, { graceMs: 0 })
     if (seen.verdict !== 'unseen' || (could && (yield* revisionNow()) !== undefined)) return seen
     if ((yield* now()) >= deadline) return { verdict: 'inconclusive', evidence: 'there is no majority to take it in' }
   }
