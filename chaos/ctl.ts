@@ -13,6 +13,9 @@ export const main = fileURLToPath(new URL('../src/cli/main.ts', import.meta.url)
 export const AUTHORITY = ['--etcd-cafile', pem('authority')]
 export const PAIR = ['--etcd-certfile', pem('client'), '--etcd-keyfile', pem('client-key')]
 
+/** By default a call has under two seconds, too few on a busy host for TLS and a password's hash. */
+const PATIENT = ['--timeout', '30000']
+
 interface Said {
   readonly status: number | null
   readonly stdout: string
@@ -22,7 +25,8 @@ interface Said {
 /** `seatrial locksmithctl`, with this etcd from the environment. */
 export function ctl(url: string, args: readonly string[], environment: Readonly<Record<string, string>> = {}): Said {
   const env = { ...process.env, NODE_OPTIONS: '', LOCKSMITHCTL_ENDPOINT: url, ...environment }
-  return spawnSync(process.execPath, [main, 'locksmithctl', ...args], { encoding: 'utf8', env })
+  const flags = args.includes('--timeout') ? [] : PATIENT
+  return spawnSync(process.execPath, [main, 'locksmithctl', ...flags, ...args], { encoding: 'utf8', env })
 }
 
 /** What it says when there is no etcd that it can talk to: locksmith's line, and one with the cause. */

@@ -63,26 +63,21 @@ const faults: readonly (readonly Step[])[] = [
   ],
 ]
 
-const afterGrant = (plusMs: number) => ({ on: 'rollout.granted', plusMs }) as const
+const onUpdate = { on: 'rollout.granted', plusMs: 0 } as const
+
+/** A trial each: a second fault of a server is skipped while the first has hold of it, and nobody knows how long that is. */
+const updateServerFaults: readonly Step[] = (
+  ['truncated', 'corrupted', 'down', 'slow', 'hung', 'unanswered', 'cut-off', 'late-writes'] as const
+).map((how) => ({ when: how === 'hung' ? at : onUpdate, do: 'impair-updates', how, forMs: 1500 }))
+const lockServerFaults: readonly Step[] = (['down', 'slow', 'unanswered', 'hung', 'cut-off'] as const).map((how) => ({
+  when: at,
+  do: 'impair-fleetlock',
+  how,
+  forMs: 1500,
+}))
 
 /** On machines that update themselves, while they are about to. */
 const updateFaults: readonly (readonly Step[])[] = [
-  [
-    { when: afterGrant(0), do: 'impair-updates', how: 'truncated', forMs: 1500 },
-    { when: afterGrant(4000), do: 'impair-updates', how: 'corrupted', forMs: 1500 },
-  ],
-  [
-    { when: afterGrant(0), do: 'impair-updates', how: 'down', forMs: 1500 },
-    { when: afterGrant(4000), do: 'impair-updates', how: 'slow', forMs: 1500 },
-  ],
-  [
-    { when: { at: 0 }, do: 'impair-updates', how: 'hung', forMs: 1500 }, // the release is published meanwhile
-    { when: afterGrant(0), do: 'impair-updates', how: 'unanswered', forMs: 1500 },
-  ],
-  [
-    { when: afterGrant(0), do: 'impair-updates', how: 'cut-off', forMs: 1500 },
-    { when: afterGrant(5000), do: 'impair-updates', how: 'late-writes', forMs: 1500 },
-  ],
   [
     { when: at, do: 'replace-machine', machine: 'm1', forMs: 1000 },
     {
@@ -96,22 +91,9 @@ const updateFaults: readonly (readonly Step[])[] = [
     },
   ],
   [
-    { when: afterGrant(0), do: 'fill-disk', machine: 'm0', forMs: 2000 },
-    { when: afterGrant(0), do: 'crash-daemon', machine: 'm1', daemon: 'update engine', forMs: 1000 },
+    { when: onUpdate, do: 'fill-disk', machine: 'm0', forMs: 2000 },
+    { when: onUpdate, do: 'crash-daemon', machine: 'm1', daemon: 'update engine', forMs: 1000 },
     { when: { on: 'slot.writing', machine: 'm2', plusMs: 0 }, do: 'power-cut', machine: 'm2', forMs: 1000 },
-  ],
-]
-
-/** On machines that ask a FleetLock server. */
-const lockServerFaults: readonly (readonly Step[])[] = [
-  [
-    { when: at, do: 'impair-fleetlock', how: 'down', forMs: 1500 },
-    { when: { at: 8000 }, do: 'impair-fleetlock', how: 'slow', forMs: 1500 },
-    { when: { at: 12_000 }, do: 'impair-fleetlock', how: 'unanswered', forMs: 1500 },
-  ],
-  [
-    { when: at, do: 'impair-fleetlock', how: 'hung', forMs: 1500 },
-    { when: { at: 8000 }, do: 'impair-fleetlock', how: 'cut-off', forMs: 1500 },
   ],
 ]
 
@@ -142,9 +124,23 @@ const asking: Topology = {
   machines: three.machines.map((machine) => ({ ...machine, group: 'app', strategy: 'fleetlock' })),
 }
 
+/** All that a server's fault needs: one machine that asks it, and a store. */
+const oneOf = ({ machines }: Topology): Topology => ({
+  machines: [
+    { ...machines[0]!, roles: ['worker'] },
+    { id: 'm1', roles: ['etcd'], group: 'etcd', strategy: 'off' },
+  ],
+})
+
 const played = [
   ...faults.map((steps) => ({ steps, first: ask, topology: three, tuning: QUICK })),
-  ...lockServerFaults.map((steps) => ({ steps, first: ask, topology: asking, tuning: QUICK })),
+  ...lockServerFaults.map((step) => ({ steps: [step], first: ask, topology: oneOf(asking), tuning: QUICK })),
+  ...updateServerFaults.map((step) => ({
+    steps: [step],
+    first: publish,
+    topology: oneOf(updating),
+    tuning: QUICK_UPDATES,
+  })),
   ...unitFaults.map((steps) => ({ steps, first: start, topology: running, tuning: fleetTimes(QUICK) })),
   ...updateFaults.map((steps) => ({ steps, first: publish, topology: updating, tuning: QUICK_UPDATES })),
 ]

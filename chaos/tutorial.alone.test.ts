@@ -1,5 +1,6 @@
 // The tutorial is followed to the letter, but for three things: the machines are quick, the runs lie in a folder of the test, and
 // the app's image is built on the machines' own, which is on every host that runs this.
+// It runs alone: the text names the machine of each unit, and a machine that a busy host makes late loses its units.
 
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
@@ -23,7 +24,7 @@ const tutorial = readTutorial(readFileSync(join(ROOT, 'docs', 'TUTORIAL.md'), 'u
 const APPS = [1, 2, 3, 4].map((n) => `my-app@${n}.service`)
 
 const A_COMMAND_MS = 60_000
-/** Machines pull the app's image of 300 MB meanwhile: 20 s on two idle cores, and more than a minute beside other trials. */
+/** Machines pull the app's image of 300 MB meanwhile: 20 s on two idle cores, and minutes on a slow disk. */
 const A_WAIT_MS = 300_000
 const ALL_OF_IT_MS = 600_000
 const LOOK_AGAIN_MS = 200
