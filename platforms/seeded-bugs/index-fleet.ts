@@ -22,6 +22,7 @@ import goodBeforeItAnswers from './good-before-it-answers.ts'
 import goodBeforeUnits from './good-before-units.ts'
 import inactiveGlobalCounts from './inactive-global-counts.ts'
 import instancesRefused from './instances-refused.ts'
+import deposesEquals from './deposes-equals.ts'
 import leadForEver from './lead-for-ever.ts'
 import leadsThoughDisabled from './leads-though-disabled.ts'
 import leadStolenUnfenced from './lead-stolen-unfenced.ts'
@@ -413,6 +414,12 @@ export const seededFleet: readonly SeededBug[] = [
     platform: leadsThoughDisabled,
     caughtBy: 'one-leader',
     seenIn: 'coreos/fleet PR #1263: until then any worker could come to lead',
+    atMostSteps: 0,
+  }),
+  ofFleet({
+    platform: deposesEquals,
+    caughtBy: 'lead-kept',
+    seenIn: 'coreos/fleet #1181: the lead was stolen again and again',
     atMostSteps: 0,
   }),
   ofFleet({

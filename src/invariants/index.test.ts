@@ -7,6 +7,7 @@ import { groupOfKey } from '../locksmith/semaphore.ts'
 import { invariants } from './index.ts'
 import type { Verdict } from './verdict.ts'
 import { viewOf } from './history/view.ts'
+import { LEADER_KEY } from '../fleet/registry/keys.ts'
 import { reference } from '../machine/reference.ts'
 import type { Schedule } from '../schedule/schedule.ts'
 import { CATALOGUE_KEY, INSTANCES_PREFIX } from '../updates/server/keys.ts'
@@ -114,6 +115,7 @@ const BEGINS_WITH: Readonly<Record<string, Is>> = {
   'lists-honest': kind('operator.answered'),
   'replicas-available': kind('reboot.started'),
   'one-leader': unitAsked,
+  'lead-kept': written((key) => key === LEADER_KEY),
   'comes-up': kind('phase'),
   'locks-drain': lockWritten,
   'reboots-happen': kind('reboot.asked'),

@@ -59,6 +59,7 @@ import { notTakenDown } from './fleet/not-taken-down.ts'
 import { offersCounted } from './updates/offers-counted.ts'
 import { offMeansOff } from './locks/off-means-off.ts'
 import { offersTaken } from './updates/offers-taken.ts'
+import { leadKept } from './fleet/lead-kept.ts'
 import { oneLeader } from './fleet/one-leader.ts'
 import { orderKept } from './locks/order-kept.ts'
 import { passiveSlotOnly } from './updates/passive-slot-only.ts'
@@ -190,6 +191,7 @@ export const invariants: readonly Invariant[] = [
   listsHonest,
   replicasAvailable,
   oneLeader,
+  leadKept,
   comesUp,
   steadyState,
   locksDrain,

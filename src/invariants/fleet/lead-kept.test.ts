@@ -1,0 +1,29 @@
+import { expect, test } from '@jest/globals'
+import { LEADER_KEY } from '../../fleet/registry/keys.ts'
+import { about, breaks } from '../updates/update-story-fixture.ts'
+import { FleetStory } from './fleet-story-fixture.ts'
+
+/** m0 has led since the cluster came up, and m1 has just taken over. */
+const handedOver = (): FleetStory => new FleetStory().wait(5_000).lead('m1').wait(1_000)
+
+test('lead-kept is violated by engines that take the lead from each other', () =>
+  breaks(
+    handedOver().lead('m0').lead('m1'),
+    'lead-kept',
+    /^An engine took the lead 3 times from .* to 00:06\.\d, though/,
+  ))
+
+test('and by one that loses it and takes it again', () => {
+  const story = handedOver()
+  for (let times = 0; times < 2; times++) {
+    story.txn([LEADER_KEY, undefined])
+    story.lead('m1')
+  }
+  breaks(story, 'lead-kept', /^An engine took the lead 3 times/)
+})
+
+test.each<[string, FleetStory, number]>([
+  ['where the lead is handed over once', handedOver(), 2],
+  ['where a leader writes its name again', handedOver().lead('m1').lead('m1'), 2],
+  ['where a machine was lost meanwhile', handedOver().off('m1', 'power-cut').lead('m0').lead('m2'), 4],
+])('it holds %s', (_, story, judged) => expect(about(story.judged(), 'lead-kept')).toEqual({ kind: 'holds', judged }))

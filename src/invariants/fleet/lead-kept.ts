@@ -1,0 +1,39 @@
+import { LEADER_KEY } from '../../fleet/registry/keys.ts'
+import type { Event } from '../../history/event.ts'
+import { isCalm } from '../history/calm.ts'
+import { clock } from '../history/clock.ts'
+import type { View } from '../history/view.ts'
+import { each, type Invariant } from '../invariant.ts'
+import { registryAt } from './registry-history.ts'
+
+/** One new term may be the late effect of a disturbance, and another that of a newer engine, which deposes an older one. */
+const TOO_MANY = 3
+
+/**
+ * Writes that are fenced do no harm while the lead goes round, but nothing is placed between two terms, and what takes longer
+ * than one is never done. Source: coreos/fleet #1181 (an engine lost the lead and stole it back, twice a minute).
+ */
+export const leadKept: Invariant = {
+  id: 'lead-kept',
+  promise: 'Undisturbed, the engine that leads goes on leading: the lead is not lost and taken again and again.',
+  nature: 'safety',
+  cases: 'term',
+  judge(view) {
+    const terms = termsOf(view)
+    return each(terms.entries(), ([index, last]) => {
+      const row = terms.slice(Math.max(0, index + 1 - TOO_MANY), index + 1)
+      const [first = last] = row
+      if (row.length < TOO_MANY || !isCalm(view, first.at, last.at)) return undefined
+      const says = `An engine took the lead ${TOO_MANY} times from ${clock(first.at)} to ${clock(last.at)}, though nothing disturbed the cluster.`
+      return { says, at: last.at, events: row.map(({ id }) => id) }
+    })
+  },
+}
+
+/** The writes with which they began. An engine that writes its own name again, to renew it, begins none. */
+const termsOf = (view: View): readonly Event[] =>
+  view.writes.filter(({ key, revision }) => {
+    if (key !== LEADER_KEY) return false
+    const [before, after] = [revision - 1, revision].map((at) => registryAt(view, at)?.leader?.machine)
+    return after !== undefined && after !== before
+  })
