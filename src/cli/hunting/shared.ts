@@ -5,7 +5,7 @@
 import { BATCH } from '../../harness/draws.ts'
 
 const STOPPED = 0
-const FOUND = 1
+const FIRST_FIND = 1
 const NEXT_BATCH = 2
 const LAST_RUN = 3
 const STRIDE = 4
@@ -47,7 +47,7 @@ export class Shared {
 
   /** This run shows a bug. If it ends the hunt, then unless an earlier one does. */
   found(run: number, endsHunt: boolean): void {
-    this.#move(FOUND, run, (was) => was < run)
+    this.#move(FIRST_FIND, run, (was) => was === 0 || run < was)
     if (endsHunt) this.endAt(run)
   }
 
@@ -56,9 +56,9 @@ export class Shared {
     this.#move(LAST_RUN, run, (was) => run < was)
   }
 
-  /** Something was found further on: what comes before it is tried however long that takes. */
-  hasFindAfter(run: number): boolean {
-    return Atomics.load(this.cells, FOUND) > run
+  /** What comes before the first find is tried however long that takes: an earlier one may be there. */
+  isBeforeFirstFind(run: number): boolean {
+    return Atomics.load(this.cells, FIRST_FIND) > run
   }
 
   stop(): void {

@@ -174,7 +174,7 @@ async function work({ job, cells }: ThreadData): Promise<void> {
       const hit = hunter.look(aiming?.instead(schedule, run) ?? schedule, tally)
       if (path !== undefined) await setImmediate() // for what it has set off; a timer would cost a millisecond each time
       ends = hit !== undefined && tellOf(hit)
-      if (ends || (isLate() && !shared.hasFindAfter(run))) break
+      if (ends || (isLate() && !shared.isBeforeFirstFind(run))) break
       if (clock() - toldAt < YIELD_MS) continue
       toldAt = clock()
       report()
