@@ -22,6 +22,15 @@ test('and by one that loses it and takes it again', () => {
   breaks(story, 'lead-kept', /^An engine took the lead 3 times/)
 })
 
+test.each([
+  [2_000, 'holds'],
+  [6_000, 'violated'],
+])('where the lead goes round %d ms after an outage of the store: %s', (afterMs, kind) => {
+  const story = handedOver()
+  for (const leader of [null, 'm0']) story.say('store', { kind: 'store.leader', leader, term: 2 })
+  expect(about(story.wait(afterMs).lead('m0').lead('m1').lead('m2').judged(), 'lead-kept').kind).toBe(kind)
+})
+
 test.each<[string, FleetStory, number]>([
   ['where the lead is handed over once', handedOver(), 2],
   ['where a leader writes its name again', handedOver().lead('m1').lead('m1'), 2],

@@ -6,7 +6,7 @@ import type { View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
 import { registryAt } from './registry-history.ts'
 
-/** One new term may be the late effect of a disturbance, and another that of a newer engine, which deposes an older one. */
+/** The first term, and that of a newer engine which deposes an older one, need no disturbance. */
 const TOO_MANY = 3
 
 /**
@@ -23,11 +23,18 @@ export const leadKept: Invariant = {
     return each(terms.entries(), ([index, last]) => {
       const row = terms.slice(Math.max(0, index + 1 - TOO_MANY), index + 1)
       const [first = last] = row
-      if (row.length < TOO_MANY || !isCalm(view, first.at, last.at)) return undefined
+      if (row.length < TOO_MANY || !isCalm(view, earliestCause(view, first.at), last.at)) return undefined
       const says = `An engine took the lead ${TOO_MANY} times from ${clock(first.at)} to ${clock(last.at)}, though nothing disturbed the cluster.`
       return { says, at: last.at, events: row.map(({ id }) => id) }
     })
   },
+}
+
+/** After an outage sessions run out one by one, and the lead may pass through all of them. The first boots leave none behind. */
+function earliestCause({ tuning: { fleet, callTimeoutMs }, phases }: View, at: number): number {
+  const leaseMs = 1_000 * Math.max(fleet?.ttlSeconds ?? 0, fleet?.engineTtlSeconds ?? 0)
+  const afterBoots = (phases.get('storm')?.at ?? 0) + 1
+  return Math.max(at - leaseMs - 2 * callTimeoutMs, Math.min(at, afterBoots))
 }
 
 /** The writes with which they began. An engine that writes its own name again, to renew it, begins none. */
