@@ -30,7 +30,7 @@ describe('a change', () => {
       await using dies = await serving((asked, reply) => (asked.method === method ? reply.destroy() : reply.end()))
       await using other = await machine('m2', true)
       await using bench = await opened([off, dies, other])
-      expect((await fetch(`${bench.server.url}/app/cart`, { method, body: 'once' })).status).toBe(504)
+      expect((await fetch(`${bench.server.url}/app/cart`, { method })).status).toBe(504)
       expect(other.asked).not.toContain('/cart')
     },
   )
