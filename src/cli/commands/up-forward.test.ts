@@ -20,7 +20,7 @@ describe('a change', () => {
     conduct(bench.orders, (step, answered) => played.push([step, answered]))
     const { status } = await fetch(`${bench.server.url}${UNIT}`, { method, ...START })
     expect([status, played]).toMatchObject([204, [[{ machine: 'm0' }, { outcome: 'ok' }]]])
-    expect(other.asked).not.toContain(UNIT)
+    expect(other.asked).toEqual([])
   })
 
   test.each(['POST', 'PUT', 'DELETE'])(
@@ -31,7 +31,7 @@ describe('a change', () => {
       await using other = await machine('m2', true)
       await using bench = await opened([off, dies, other])
       expect((await fetch(`${bench.server.url}/app/cart`, { method })).status).toBe(504)
-      expect(other.asked).not.toContain('/cart')
+      expect(other.asked).toEqual([])
     },
   )
 
