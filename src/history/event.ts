@@ -51,6 +51,8 @@ export type LockFact =
       readonly group: string
       readonly by: MachineId
       readonly holders: readonly MachineId[]
+      /** Of the semaphore that was read, where a witness of somebody else's daemon tells of it. */
+      readonly revision?: number
     }
   /** An attempt ended at its read: nothing that can be used came back. */
   | { readonly kind: 'lock.unread'; readonly group: string; readonly by: string; readonly reason: string }

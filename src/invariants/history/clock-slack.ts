@@ -3,7 +3,8 @@
 import type { View } from './view.ts'
 
 /**
- * The most milliseconds between a write and its report in the history; the assumption clocks-agree checks this in every run.
+ * The most milliseconds by which a history may have an effect before its cause. In containers a write is dated by whoever heard of
+ * it first; that none is dated before it was asked for is the assumption clocks-agree.
  */
 export const CLOCK_SLACK_MS = 20
 

@@ -40,6 +40,8 @@ export interface EtcdStoreOptions {
   readonly access?: EtcdAccess
   /** Is told in gRPC's own words why a member did not do as it was asked. */
   readonly onFailure?: (member: string, why: string) => void
+  /** Is told of each revision that is newer than all that the members have named, before a program can act on it. */
+  readonly onRevision?: (revision: number) => void
 }
 
 /** One member, asked once, with an end in time. */
@@ -62,6 +64,7 @@ export class EtcdStore implements Disposable {
   readonly #wanted = new Set<WatchId>()
   readonly #askings = new Map<AbortController, NodeJS.Timeout>()
   #lastWatch = 0
+  #newestRevision = 0
 
   constructor(options: EtcdStoreOptions) {
     this.#options = options
@@ -111,7 +114,7 @@ export class EtcdStore implements Disposable {
     const asking = this.#begin(request.kind, options, reply)
     if (!asking) return
     const { channel, signal, deadline } = asking
-    const via = channel.calls(signal)
+    const via = channel.calls(signal, this.#sees)
     perform(request, { via, deadline, signal }).then(
       (outcome) => asking.answer(outcome),
       (error: unknown) => asking.failed(error),
@@ -146,7 +149,7 @@ export class EtcdStore implements Disposable {
       },
     )
     asking.signal.addEventListener('abort', cancel, { once: true })
-    const via = channel.calls(asking.signal)
+    const via = channel.calls(asking.signal, this.#sees)
     watch.open(request, via).then(
       () => {
         if (!watch.ended) this.#watches.set(id, watch)
@@ -211,6 +214,12 @@ export class EtcdStore implements Disposable {
         reply.answer(judgement.outcome)
       },
     }
+  }
+
+  readonly #sees = (revision: number): void => {
+    if (revision <= this.#newestRevision) return
+    this.#newestRevision = revision
+    this.#options.onRevision?.(revision)
   }
 
   #judged(judgement: Judgement, member: string, channel: MemberChannel): void {

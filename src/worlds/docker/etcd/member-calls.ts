@@ -8,7 +8,14 @@
 import { type Client, type ClientDuplexStream, Metadata, type ServiceError } from '@grpc/grpc-js'
 import { type AuthToken, isTokenRefused } from './access.ts'
 import { CallFailed } from './outcome.ts'
-import { type AnswerOf, definitionOf, type Method, type RequestOf, type Stream } from './protocol/methods.ts'
+import {
+  type AnswerOf,
+  definitionOf,
+  type Method,
+  type OnRevision,
+  type RequestOf,
+  type Stream,
+} from './protocol/methods.ts'
 
 export type Conversation<S extends Stream> = ClientDuplexStream<RequestOf<S>, AnswerOf<S>>
 
@@ -16,12 +23,14 @@ export class MemberCalls {
   readonly #client: Client
   readonly #signal: AbortSignal
   readonly #token: AuthToken | undefined
+  readonly #onRevision: OnRevision | undefined
 
   /** @param signal cancels what is under way */
-  constructor(client: Client, signal: AbortSignal, token?: AuthToken) {
+  constructor(client: Client, signal: AbortSignal, token?: AuthToken, onRevision?: OnRevision) {
     this.#client = client
     this.#signal = signal
     this.#token = token
+    this.#onRevision = onRevision
   }
 
   /**
@@ -43,7 +52,7 @@ export class MemberCalls {
   async converse<S extends Stream>(method: S, deadline = Infinity): Promise<Conversation<S>> {
     const metadata = this.#metadata(await this.#token?.current())
     if (method === 'Watch/Watch') metadata.set('hasleader', 'true')
-    const { path, encode, decode } = definitionOf(method)
+    const { path, encode, decode } = definitionOf(method, this.#onRevision)
     return this.#client.makeBidiStreamRequest(path, encode, decode, metadata, { deadline })
   }
 
@@ -54,7 +63,7 @@ export class MemberCalls {
     token: string | undefined,
   ): Promise<AnswerOf<M>> {
     const metadata = this.#metadata(token)
-    const { path, encode, decode } = definitionOf(method)
+    const { path, encode, decode } = definitionOf(method, this.#onRevision)
     const signal = this.#signal
     return new Promise((resolve, reject) => {
       const answered = (error: ServiceError | null, answer?: AnswerOf<M>): void => {

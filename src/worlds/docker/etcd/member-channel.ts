@@ -11,6 +11,7 @@ import { type ChannelCredentials, Client, type ClientOptions, credentials, type 
 import { AuthToken, type EtcdAccess, type EtcdTls, type EtcdUser, NOT_ENABLED } from './access.ts'
 import { MemberCalls } from './member-calls.ts'
 import { CallFailed } from './outcome.ts'
+import type { OnRevision } from './protocol/methods.ts'
 
 const CHANNEL_OPTIONS: ClientOptions = {
   // gRPC's own back-off after a refused connection grows from 1 s to 120 s and lives in the subchannel. The global pool
@@ -51,8 +52,8 @@ export class MemberChannel {
   }
 
   /** The member's methods. Aborting the signal cancels the calls. */
-  calls(signal: AbortSignal): MemberCalls {
-    return new MemberCalls(this.#client, signal, this.#token)
+  calls(signal: AbortSignal, onRevision?: OnRevision): MemberCalls {
+    return new MemberCalls(this.#client, signal, this.#token, onRevision)
   }
 
   /** The member has said something. */

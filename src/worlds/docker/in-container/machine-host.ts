@@ -47,6 +47,7 @@ import { openFleetHttp } from './fleet-http.ts'
 import { LOCKSMITHD_PORT } from './locksmithd/daemon.ts'
 import { locksmithdPort } from './locksmithd/port.ts'
 import { lossesOn } from './losses.ts'
+import { tellSighting } from './sightings.ts'
 import type { SystemdHandle } from './systemd/start.ts'
 
 export interface MachineHostOptions {
@@ -146,7 +147,14 @@ function storePort(kernel: Kernel, { members, tuning, locksmithd }: PodConfig): 
     const { EtcdStore } = await import('../etcd/etcd-store.ts')
     const urlOf = (member: string): string => `http://127.0.0.1:${ports.get(member)}`
     const endpoints = new Endpoints([...ports.keys()])
-    const { port } = new EtcdStore({ kernel, endpoints, urlOf, defaultWithinMs: tuning.callTimeoutMs, watchDelayMs })
+    const { port } = new EtcdStore({
+      kernel,
+      endpoints,
+      urlOf,
+      defaultWithinMs: tuning.callTimeoutMs,
+      watchDelayMs,
+      onRevision: tellSighting,
+    })
     if (!locksmithd) return void (loaded = port)
     const { withLockInV2 } = await import('../etcd/v2/lock-store.ts')
     loaded = withLockInV2(port, [...ports.keys()].map(urlOf), tuning.callTimeoutMs)

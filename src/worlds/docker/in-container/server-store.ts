@@ -9,6 +9,7 @@ import type { ServerHost } from '../../world.ts'
 import { EtcdStore } from '../etcd/etcd-store.ts'
 import { type ServerPodConfig, WRITES_PORT } from './config.ts'
 import { createServer } from '../http/node-http.ts'
+import { tellSighting } from './sightings.ts'
 
 /** Resolves once the harness can ask: `PUT` holds writes up, `DELETE` ends that, and each request is answered with a `WritesProbe`. */
 export async function serverStore(
@@ -22,6 +23,7 @@ export async function serverStore(
     endpoints: new Endpoints([...ports.keys()]),
     urlOf: (member) => `http://127.0.0.1:${ports.get(member)}`,
     defaultWithinMs: callTimeoutMs,
+    onRevision: tellSighting,
   })
   const writes = new LateWrites({ host, seed, callTimeoutMs, later: (ms, then) => void setTimeout(then, ms) })
   const control = createServer(({ method }, response) => {

@@ -22,13 +22,14 @@ export function stdoutSource(name: string, epochMs: number, events = 0): StdoutS
       seq++
       last = Math.max(last, Math.min(Math.round(at), Date.now() - epochMs))
       const event: Event = { id: `${name}/${seq}`, at: last, source: name, seq, ...fact }
-      writeAll(Buffer.from(`${JSON.stringify(event)}\n`))
+      writeLine(JSON.stringify(event))
     },
     written: () => seq,
   }
 }
 
-function writeAll(bytes: Buffer): void {
+export function writeLine(line: string): void {
+  const bytes = Buffer.from(`${line}\n`)
   for (let written = 0; written < bytes.length;) {
     try {
       written += writeSync(STDOUT, bytes, written)

@@ -6,6 +6,7 @@ import type Dockerode from 'dockerode'
 import { statusOf } from '../engine/errors.ts'
 import { withTimeout } from '../engine/time-limits.ts'
 import { TAR_END, tarEntries } from '../updates/tar-file.ts'
+import { parseSighting } from '../in-container/sightings.ts'
 
 /** Takes the bytes of one stream of a run. */
 interface StreamListener {
@@ -82,7 +83,8 @@ export class MachineContainer {
   /** The last lines that it wrote, as the engine kept them. */
   async tail(lines: number): Promise<readonly string[]> {
     try {
-      return linesOf(await this.#container.logs({ stdout: true, stderr: true, tail: lines }))
+      const last = linesOf(await this.#container.logs({ stdout: true, stderr: true, tail: lines }))
+      return last.filter((line) => parseSighting(line) === undefined)
     } catch {
       return ['(the engine has no log of it)']
     }

@@ -20,6 +20,18 @@ describe('the log of a machine', () => {
     }
   })
 
+  test('sightings of revisions are handed on, and do not push out what a failing machine said', () => {
+    const sightings: unknown[] = []
+    const log = new MachineLog(
+      'm0',
+      () => {},
+      (sighting) => sightings.push(sighting),
+    )
+    log.open().stdout.push(Buffer.from('out of memory\nstore revision 7 seen at 1000\n'))
+    expect(sightings).toEqual([{ revision: 7, unixMs: 1000 }])
+    expect(log.tail(1)).toEqual(['out of memory'])
+  })
+
   test('of each run both streams are kept, and only the last fifty lines', () => {
     const log = new MachineLog('m0', () => {})
     for (let run = 0; run < 2; run++) {

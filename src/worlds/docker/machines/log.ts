@@ -3,6 +3,7 @@
 
 import { StringDecoder } from 'node:string_decoder'
 import type { Event, MachineId } from '../../../history/event.ts'
+import { parseSighting, type Sighting } from '../in-container/sightings.ts'
 
 const KEPT_LINES = 50
 const KEPT_CHARACTERS = 400
@@ -10,13 +11,15 @@ const KEPT_CHARACTERS = 400
 export class MachineLog {
   readonly #machine: MachineId
   readonly #onEvent: (event: Event) => void
+  readonly #onSighting: ((sighting: Sighting) => void) | undefined
   readonly #lines: string[] = []
   /** The last sequence number of each source, by which `firstMissing` finds events that were lost. */
   readonly #lastSeq = new Map<string, number>()
 
-  constructor(machine: MachineId, onEvent: (event: Event) => void) {
+  constructor(machine: MachineId, onEvent: (event: Event) => void, onSighting?: (sighting: Sighting) => void) {
     this.#machine = machine
     this.#onEvent = onEvent
+    this.#onSighting = onSighting
   }
 
   /** Returns listeners for the output of a new run of the machine's program. */
@@ -42,6 +45,8 @@ export class MachineLog {
   }
 
   #receive(line: string): void {
+    const sighting = parseSighting(line)
+    if (sighting) return this.#onSighting?.(sighting)
     this.#keep(line)
     const event = parseEvent(line, this.#machine)
     if (!event) return

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals'
 import type { Event } from '../../../history/event.ts'
-import { withWriteTimes } from './write-times.ts'
+import { V2_SOURCE, withWriteTimes } from './write-times.ts'
 
 const write = (seq: number, at: number, revision: number): Event => ({
   id: `store/${seq}`,
@@ -41,4 +41,20 @@ test('what somebody else’s update server was told has numbers of its own', () 
 test('what a platform calls a revision in an event of its own dates nothing', () => {
   const own = { ...granted(5, 99), kind: 'config.loaded', own: true } as unknown as Event
   expect(withWriteTimes([own, write(1, 60, 3)]).map(({ at }) => at)).toEqual([5, 60])
+})
+
+test('a client that has only read a write dates it too, though no event mentions its revision', () => {
+  const events = [write(1, 60, 3), write(2, 90, 4), write(3, 95, 5), granted(97, 4)]
+  const seen = [
+    { revision: 4, at: 80 },
+    { revision: 4, at: 50 },
+    { revision: 5, at: 99 },
+  ]
+  expect(withWriteTimes(events, seen).map(({ at }) => at)).toEqual([50, 50, 95, 97])
+})
+
+test('the revisions of one store date nothing in the other', () => {
+  const events = [{ ...write(1, 60, 3), source: V2_SOURCE }, write(1, 60, 3)]
+  expect(withWriteTimes(events, [{ revision: 9, at: 5 }]).map(({ at }) => at)).toEqual([60, 5])
+  expect(withWriteTimes([...events, granted(5, 9)]).map(({ at }) => at)).toEqual([5, 60, 5])
 })

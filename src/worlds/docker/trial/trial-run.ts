@@ -22,7 +22,7 @@ import { MachineLog } from '../machines/log.ts'
 import { MachineContainer } from '../machines/container.ts'
 import { DockerMachine } from '../machines/machine.ts'
 import { Maintenance } from '../maintenance/maintenance.ts'
-import { inOrderOfTime } from '../observer/write-times.ts'
+import { inOrderOfTime, type Seen } from '../observer/write-times.ts'
 import { Observer } from '../observer/observer.ts'
 import {
   CLOCK_FILE,
@@ -71,6 +71,8 @@ export class TrialRun implements AsyncDisposable {
   readonly #monitor: HarnessMonitor
   readonly #ended = Promise.withResolvers<Ending<void>>()
   readonly #now: () => number
+  readonly #epochMs: number
+  readonly #seen: Seen[] = []
   /** A harness fault has ended the trial. */
   #hasFault = false
   /** Nothing is recorded any more. */
@@ -78,6 +80,7 @@ export class TrialRun implements AsyncDisposable {
 
   constructor({ trial, calls, pods, servers, epochMs }: TrialRunOptions) {
     this.#trial = trial
+    this.#epochMs = epochMs
     this.#now = () => Date.now() - epochMs
     this.#runner = liveRunner(epochMs)
     this.#recorder = new Recorder(this.#now)
@@ -122,6 +125,7 @@ export class TrialRun implements AsyncDisposable {
       endpoints: new Endpoints(members),
       urlOf,
       defaultWithinMs: trial.tuning.callTimeoutMs,
+      onRevision: (revision) => this.#seen.push({ revision, at: this.#now() }),
     })
     const lockInV2 = trial.platform.programs?.locksmithd !== undefined
     const { port } = this.#store
@@ -162,7 +166,7 @@ export class TrialRun implements AsyncDisposable {
     }
     const endedAt = this.#now()
     this.#closed = true
-    return { events: inOrderOfTime(this.#recorder.events), endedAt }
+    return { events: inOrderOfTime(this.#recorder.events, this.#seen), endedAt }
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -197,9 +201,13 @@ export class TrialRun implements AsyncDisposable {
   }
 
   #log(name: string): MachineLog {
-    return new MachineLog(name, (event) => {
-      if (!this.#closed) this.#recorder.add(event)
-    })
+    return new MachineLog(
+      name,
+      (event) => {
+        if (!this.#closed) this.#recorder.add(event)
+      },
+      ({ revision, unixMs }) => this.#seen.push({ revision, at: unixMs - this.#epochMs }),
+    )
   }
 
   #machine({ spec, os, etcd, disk }: Pod): DockerMachine {

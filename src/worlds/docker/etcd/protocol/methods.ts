@@ -42,11 +42,18 @@ interface Definition<M extends keyof All> {
   readonly decode: (answer: Buffer) => AnswerOf<M>
 }
 
-export function definitionOf<M extends keyof All>(method: M): Definition<M> {
+/** Is told the revision that an answer's header names: the store has come that far. */
+export type OnRevision = (revision: number) => void
+
+export function definitionOf<M extends keyof All>(method: M, onRevision?: OnRevision): Definition<M> {
   const { request, answer } = METHODS[method] as { readonly request: Message<never>; readonly answer: Message<never> }
   return {
     path: `/etcdserverpb.${method}`,
     encode: (message) => request.encode(message as never),
-    decode: (bytes) => answer.decode(bytes) as AnswerOf<M>,
+    decode: (bytes) => {
+      const decoded = answer.decode(bytes) as AnswerOf<M> & Received<typeof Done>
+      onRevision?.(decoded.header.revision)
+      return decoded
+    },
   }
 }

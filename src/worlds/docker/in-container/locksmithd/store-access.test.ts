@@ -82,7 +82,7 @@ test('a slot is given back: the machine holds none any more', async () => {
 
 test('only who waits for the lock is said to: its first look was for a slot of its own', async () => {
   const { facts } = await told(take('m1'), undefined, CREATE, LOOK, LOOK)
-  expect(facts.slice(2)).toEqual([{ kind: 'lock.busy', group: '', by: 'm0', holders: ['m1'] }])
+  expect(facts.slice(2)).toEqual([{ kind: 'lock.busy', group: '', by: 'm0', holders: ['m1'], revision: 7 }])
 })
 
 test('a write that the fault has held up arrives after its daemon was told that nobody knows', async () => {

@@ -50,7 +50,7 @@ export class Witness {
     this.#read.set(revision, semaphore)
     this.#sees(semaphore, revision)
     if (semaphore.free > 0 || semaphore.holders.includes(by) || isFirstLook) return
-    this.#record({ kind: 'lock.busy', group, by, holders: semaphore.holders })
+    this.#record({ kind: 'lock.busy', group, by, holders: semaphore.holders, revision })
   }
 
   #writes(group: string, { query, value }: KeyRequest): (answer: Outcome<string>) => void {
