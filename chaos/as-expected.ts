@@ -3,6 +3,9 @@
 import { expect } from '@jest/globals'
 import { violatedBy } from '../src/harness/judge.ts'
 import type { Tried } from '../src/harness/trial.ts'
+import type { Event } from '../src/history/event.ts'
+import type { Violation } from '../src/invariants/verdict.ts'
+import { describeEvent } from '../src/reporting/event-words.ts'
 import type { Schedule } from '../src/schedule/schedule.ts'
 
 const STORM_MS = 120_000
@@ -19,18 +22,34 @@ export function patiently(schedule: Schedule): Schedule {
   return { ...schedule, tuning: { ...tuning, ...limits } }
 }
 
-/** Fails unless every promise held, on solid ground; says in a line how one was broken, or why it is open. */
-export function hasHeld({ judgement }: Tried): void {
+const [EVENTS_BEFORE, EVENTS_AFTER] = [12, 6]
+
+/** With what happened around it: a run in containers cannot be played again, and CI keeps only what is printed. */
+function inContext({ says, at }: Violation, events: readonly Event[]): string {
+  const next = events.findLastIndex((event) => event.at <= at) + 1
+  const around = events.slice(Math.max(0, next - EVENTS_BEFORE), next + EVENTS_AFTER)
+  return [says, ...around.map((event) => `${event.at} ${event.id} ${describeEvent(event)}`)].join('\n')
+}
+
+/** How each promise was broken, or why it is open. */
+const notHeld = ({ judgement, recording }: Tried): readonly string[] =>
+  judgement.invariants.flatMap(({ id, verdict }) => {
+    if (verdict.kind === 'holds') return []
+    return `${id}: ${verdict.kind === 'violated' ? inContext(verdict.violation, recording.events) : verdict.why}`
+  })
+
+/** Fails unless every promise held, on solid ground. */
+export function hasHeld(tried: Tried): void {
+  const { judgement } = tried
   expect(judgement.assumptions.filter(({ broken }) => broken)).toEqual([])
-  const notHeld = judgement.invariants.flatMap(({ id, verdict }) =>
-    verdict.kind === 'holds' ? [] : `${id}: ${verdict.kind === 'violated' ? verdict.violation.says : verdict.why}`,
-  )
-  expect(notHeld).toEqual([])
+  expect(notHeld(tried)).toEqual([])
   expect(judgement.verdict).toBe('holds')
 }
 
 /** Fails unless the trial has the verdict that its schedule expects, and met the goals that it names. */
-export function hasExpectedVerdict({ schedule, judgement }: Tried): void {
+export function hasExpectedVerdict(tried: Tried): void {
+  const { schedule, judgement } = tried
+  if (schedule.expect?.violated.length === 0) hasHeld(tried)
   expect(judgement.assumptions.filter(({ broken }) => broken)).toEqual([])
   expect(violatedBy(judgement)).toEqual(schedule.expect?.violated)
   expect(judgement.verdict).toBe(schedule.expect?.violated.length === 0 ? 'holds' : 'violated')

@@ -1,15 +1,13 @@
 // A few drawn schedules, run in containers: what a hunt tries in the simulation holds on real etcd too.
 
-import { describe, expect, test } from '@jest/globals'
+import { describe, test } from '@jest/globals'
 import { drawn } from '../src/harness/draws.ts'
-import { violatedBy } from '../src/harness/judge.ts'
 import { runTrial } from '../src/harness/trial.ts'
 import { reference } from '../src/machine/reference.ts'
 import { cluster } from '../src/schedule/arbitrary.ts'
-import { formatSchedule } from '../src/schedule/codec.ts'
 import type { Schedule } from '../src/schedule/schedule.ts'
 import { dockerWorld } from '../src/worlds/docker/docker-world.ts'
-import { SETTLE_MS } from './as-expected.ts'
+import { hasHeld, SETTLE_MS } from './as-expected.ts'
 
 const SEED = 815
 
@@ -25,9 +23,7 @@ describe.each(schedules.map((schedule, index) => ({ schedule, index })))(
   ({ schedule }) => {
     test('holds in containers', async () => {
       await using world = dockerWorld()
-      const { judgement } = await runTrial(world, schedule, reference)
-      if (judgement.verdict !== 'holds') throw new Error(`${JSON.stringify(judgement)}\n${formatSchedule(schedule)}`)
-      expect(violatedBy(judgement)).toEqual([])
+      hasHeld(await runTrial(world, schedule, reference))
     }, 240_000)
   },
 )
