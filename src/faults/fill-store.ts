@@ -6,13 +6,13 @@ import { z } from 'zod'
 import { forgetBefore, probeRoom, revisionNow } from '../machine/store-room.ts'
 import { membersOf } from '../machine/topology.ts'
 import type { Tuning } from '../machine/tuning.ts'
-import { now, type Program, sleep } from '../runtime/operation.ts'
+import type { Program } from '../runtime/operation.ts'
 import { forMsField } from '../steps/fields.ts'
 import { noMembers } from '../steps/missing.ts'
 import { fillStore, freeStore } from '../worlds/world.ts'
 import { duration } from './duration.ts'
 import type { Fault, Observation } from './fault.ts'
-import { observeMs } from './observation.ts'
+import { untilSeen } from './observation.ts'
 
 export interface FillStore {
   readonly do: 'fill-store'
@@ -53,13 +53,11 @@ export const fillStoreFault: Fault<FillStore> = {
 }
 
 /** Waits until the store does as expected with a write. It may have no leader for reasons of its own. */
-function* observed(expected: 'refuses' | 'takes', tuning: Tuning): Program<Observation> {
-  const deadline = (yield* now()) + observeMs(tuning)
-  for (;;) {
+function observed(expected: 'refuses' | 'takes', tuning: Tuning): Program<Observation> {
+  function* look(): Program<Observation> {
     const seen = yield* probeRoom()
-    const evidence = `the store ${seen === 'silent' ? 'does not answer' : `${seen} a write`}`
-    if (seen === expected) return { verdict: 'seen', evidence }
-    if ((yield* now()) >= deadline) return { verdict: seen === 'silent' ? 'inconclusive' : 'unseen', evidence }
-    yield* sleep(tuning.heartbeatMs)
+    if (seen === 'silent') return { verdict: 'inconclusive', evidence: 'the store does not answer' }
+    return { verdict: seen === expected ? 'seen' : 'unseen', evidence: `the store ${seen} a write` }
   }
+  return untilSeen(tuning, look, { everyMs: tuning.heartbeatMs })
 }

@@ -26,13 +26,15 @@ export function answering(what: string, probe: Probe): Observation {
 }
 
 /** What is not seen spoils the whole trial, and a container on a busy host may take this long to start. */
-const GRACE_MS = 60_000
+export const GRACE_MS = 60_000
 
 interface Looking {
   /** Ends it; absent: only what was to be seen does. */
   readonly isEnough?: (observation: Observation) => boolean
   /** How much longer it looks before it settles for `unseen`. */
   readonly graceMs?: number
+  /** Between two looks; absent: a quarter of a boot. */
+  readonly everyMs?: number
 }
 
 /** Waits until it answers. */
@@ -55,13 +57,13 @@ export function answersAgain(
 export function* untilSeen(
   tuning: Tuning,
   look: () => Program<Observation>,
-  { isEnough = ({ verdict }) => verdict === 'seen', graceMs = GRACE_MS }: Looking = {},
+  { isEnough = ({ verdict }) => verdict === 'seen', graceMs = GRACE_MS, everyMs }: Looking = {},
 ): Program<Observation> {
   const deadline = (yield* now()) + observeMs(tuning)
   for (;;) {
     const seen = yield* look()
     if (isEnough(seen) || (yield* now()) >= deadline + (seen.verdict === 'unseen' ? graceMs : 0)) return seen
-    yield* sleep(Math.ceil(tuning.bootMs / 4))
+    yield* sleep(everyMs ?? Math.ceil(tuning.bootMs / 4))
   }
 }
 

@@ -8,7 +8,7 @@ import { now, type Program } from '../runtime/operation.ts'
 import { noMemberOn } from '../steps/missing.ts'
 import { loseMember, probeMember, replaceMember } from '../worlds/world.ts'
 import type { Fault, Observation } from './fault.ts'
-import { answersAgain, silenced } from './observation.ts'
+import { answersAgain, GRACE_MS, silenced } from './observation.ts'
 import { onMachine, type OnMachine } from './on-machine.ts'
 
 export const MEMBER_DISK = 'the disk of a member'
@@ -51,10 +51,16 @@ export const replaceMemberFault: Fault<OnMachine<'replace-member'>> = {
  */
 export function* takenIn(member: string, machine: string, tuning: Tuning): Program<Observation> {
   const deadline = (yield* now()) + tuning.stormMs
+  let patientUntil: number | undefined
   for (;;) {
     const could = (yield* revisionNow()) !== undefined
+    // the grace of a busy host is counted here, and only while there is a majority
     const seen = yield* answersAgain(member, () => probeMember(machine), tuning, { graceMs: 0 })
-    if (seen.verdict !== 'unseen' || (could && (yield* revisionNow()) !== undefined)) return seen
-    if ((yield* now()) >= deadline) return { verdict: 'inconclusive', evidence: 'there is no majority to take it in' }
+    if (seen.verdict !== 'unseen') return seen
+    const hasMajority = could && (yield* revisionNow()) !== undefined
+    const at = yield* now()
+    patientUntil = hasMajority ? (patientUntil ?? at + GRACE_MS) : undefined
+    if (at < (patientUntil ?? deadline)) continue
+    return hasMajority ? seen : { verdict: 'inconclusive', evidence: 'there is no majority to take it in' }
   }
 }
