@@ -11,7 +11,7 @@ export function givenConfs(steps: Schedule['steps']): ReadonlyMap<number, GivenC
     steps.flatMap((step, index) => {
       if (step.do !== 'configure') return []
       const conf = replaced.has(step.machine) ? undefined : confOf(step)
-      return [[index + 1, { machine: step.machine, conf }] as const]
+      return [[index + 1, { machine: step.machine, conf, isSound: step.text === undefined }] as const]
     }),
   )
 }

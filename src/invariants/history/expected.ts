@@ -29,6 +29,8 @@ export interface GivenConf {
   readonly machine: MachineId
   /** Undefined: it takes more than a plain reading. */
   readonly conf: PlainConf | undefined
+  /** It is made of a step's fields, which were checked. A text may be wrong on purpose. */
+  readonly isSound?: boolean
 }
 
 export interface BroughtFile {

@@ -25,6 +25,8 @@ const onBeta = (more: object) => (story: Story) =>
 const checks = (track: string, afterMs: number) => (story: Story) =>
   void story.wait(afterMs).tell('m0', { kind: 'update.checked', machine: 'm0', track, result: 'no-update' })
 
+const losesPower = (story: Story) => void story.say('world', { kind: 'machine.off', machine: 'm0', why: 'power-cut' })
+
 const given = (text: string): Step => ({ when: { at: 0 }, do: 'configure', machine: 'm0', text })
 const OFF = given('# for now\nREBOOT_STRATEGY=off\n')
 const NO_SERVER = given('GROUP=stable\nSERVER=disabled\n')
@@ -89,6 +91,12 @@ describe('a machine goes by the file that it was given last', () => {
       /by another reboot window than it was given\.$/,
     ],
     [
+      'it refuses what is sound',
+      new Desk().ask(BETA, 'fail', goesBy({ strategy: 'off' })),
+      /failed at .*, though it was sound/,
+    ],
+    ['it says yes and reads nothing', new Desk().then(goesBy()).ask(BETA, 'ok'), /^m0 acknowledged a configuration at/],
+    [
       'the file is gone after a boot',
       new Desk().ask(OFF, 'ok', goesBy({ strategy: 'off' })).then(goesBy()),
       /by the strategy reboot, and it was given off\.$/,
@@ -102,6 +110,7 @@ describe('a machine goes by the file that it was given last', () => {
   test.each<[string, Desk]>([
     ['a file that the machine refused', new Desk().ask(OFF, 'fail', goesBy()).then(goesBy())],
     ['files of which one may arrive late', new Desk().ask(OFF, 'unknown').ask(BETA, 'ok', goesBy({ strategy: 'off' }))],
+    ['a machine that was off', new Desk().then(losesPower).ask(BETA, 'fail')],
     ['Windows line ends', new Desk().ask(given('GROUP=beta\r\n'), 'ok', goesBy({ channel: null }))],
     ['more than plain lines', new Desk().ask(given('REBOOT_STRATEGY="off"\n'), 'ok', goesBy({ strategy: 'off' }))],
   ])('nothing is said of %s', (_, desk) => expect(about(desk.judged(), ID)).toEqual({ kind: 'holds', judged: 0 }))
