@@ -13,6 +13,7 @@ import { noFleetOn, noUpdateEngineOn } from '../steps/missing.ts'
 import { probeMachine } from '../worlds/world.ts'
 import { duration } from './duration.ts'
 import type { Fault, Observation } from './fault.ts'
+import { despiteTheHost } from './observation.ts'
 
 export interface CrashDaemon {
   readonly do: 'crash-daemon'
@@ -56,19 +57,20 @@ export const crashDaemonFault: Fault<CrashDaemon> = {
   notApplicable: ({ machine, daemon }, topology) => noDaemonOn(machine, daemon, topology),
   simpler: (step) => DAEMONS.map((daemon) => ({ ...step, daemon })),
   *apply({ machine, daemon }, { tuning }) {
+    const tell = (what: 'crash' | 'start') => despiteTheHost(machine, () => told(machine, what, daemon, tuning))
     // To ask twice changes nothing, and the answer is what the daemon is like then.
-    yield* told(machine, 'crash', daemon, tuning)
+    yield* tell('crash')
     let started: Observation | undefined
     return {
       *begun() {
-        return yield* told(machine, 'crash', daemon, tuning)
+        return yield* tell('crash')
       },
       *mend() {
-        started = yield* told(machine, 'start', daemon, tuning)
+        started = yield* tell('start')
       },
       *ended() {
         // A lock daemon that has just started may have its machine reboot at once: then there is nobody to be asked again.
-        return started?.verdict === 'seen' ? started : yield* told(machine, 'start', daemon, tuning)
+        return started?.verdict === 'seen' ? started : yield* tell('start')
       },
     }
   },

@@ -1,26 +1,48 @@
 import { expect, test } from '@jest/globals'
 import { QUICK } from '../machine/tuning.ts'
+import type { Host } from '../runtime/host.ts'
 import { now, type Program } from '../runtime/operation.ts'
 import { RandomStream } from '../runtime/random.ts'
 import { virtualRunner } from '../runtime/virtual.ts'
-import type { Probe } from '../worlds/world.ts'
-import { answersAgain } from './observation.ts'
+import { type Probe, WORLD_PORT } from '../worlds/world.ts'
+import type { Observation } from './fault.ts'
+import { answering, answersAgain, despiteTheHost } from './observation.ts'
+
+/** Its verdict, and after how many seconds. */
+function witnessed(looking: Program<Observation>, isHeldUp = false): readonly unknown[] {
+  const ended: unknown[] = []
+  function* witness(): Program<void> {
+    ended.push((yield* looking).verdict, (yield* now()) / 1_000)
+  }
+  const { kernel, timers } = virtualRunner()
+  const random = new RandomStream(1, 'conductor')
+  const ports: Host['ports'] = { [WORLD_PORT]: (_, reply) => reply.answer(isHeldUp) }
+  kernel.start('witness', { name: 'conductor', random, ports, record() {}, crashed() {}, frozen: false }, witness())
+  timers.advance(3_600_000)
+  return ended
+}
 
 test.each<[Probe, number, string, number]>([
   ['silent', 30, 'seen', 30],
   ['silent', Infinity, 'unseen', 72.4],
   ['down', 30, 'inconclusive', 12.4],
 ])('the return of a machine that is %s for %d s is %s after %d s', (meanwhile, seconds, verdict, after) => {
-  const ended: unknown[] = []
   function* probe(): Program<Probe> {
     return (yield* now()) < 1_000 * seconds ? meanwhile : 'answers'
   }
-  function* witness(): Program<void> {
-    ended.push((yield* answersAgain('m0', probe, QUICK)).verdict, (yield* now()) / 1_000)
-  }
-  const { kernel, timers } = virtualRunner()
-  const random = new RandomStream(1, 'conductor')
-  kernel.start('witness', { name: 'conductor', random, ports: {}, record() {}, crashed() {}, frozen: false }, witness())
-  timers.advance(3_600_000)
-  expect(ended).toEqual([verdict, after])
+  expect(witnessed(answersAgain('m0', probe, QUICK))).toEqual([verdict, after])
 })
+
+test.each([
+  [5, true, 'seen', 5],
+  [Infinity, true, 'inconclusive', 60],
+  [5, false, 'inconclusive', 0],
+])(
+  'a machine that shows nothing for %d s (held up by the host: %s) is %s after %d s',
+  (seconds, isHeldUp, verdict, after) => {
+    function* look(): Program<Observation> {
+      return answering('m0', (yield* now()) < 1_000 * seconds ? 'down' : 'answers')
+    }
+    expect(witnessed(despiteTheHost('m0', look), isHeldUp)).toEqual([verdict, after])
+  },
+)

@@ -2,7 +2,7 @@
 
 import { now, type Operation, type Program, sleep } from '../runtime/operation.ts'
 import type { Tuning } from '../machine/tuning.ts'
-import type { Probe } from '../worlds/world.ts'
+import { isHeldUp, type Probe } from '../worlds/world.ts'
 import type { Observation } from './fault.ts'
 
 /** The fault should have silenced this. */
@@ -64,6 +64,18 @@ export function* untilSeen(
     const seen = yield* look()
     if (isEnough(seen) || (yield* now()) >= deadline + (seen.verdict === 'unseen' ? graceMs : 0)) return seen
     yield* sleep(everyMs ?? Math.ceil(tuning.bootMs / 4))
+  }
+}
+
+const ASK_AGAIN_MS = 200
+
+/** Looks once, and again only while a busy host may be why the machine did not show it. One that is off or hangs is not waited for. */
+export function* despiteTheHost(machine: string, look: () => Program<Observation>): Program<Observation> {
+  const deadline = (yield* now()) + GRACE_MS
+  for (;;) {
+    const seen = yield* look()
+    if (seen.verdict === 'seen' || (yield* now()) >= deadline || !(yield* isHeldUp(machine))) return seen
+    yield* sleep(ASK_AGAIN_MS)
   }
 }
 

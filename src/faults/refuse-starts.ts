@@ -8,6 +8,7 @@ import type { Program } from '../runtime/operation.ts'
 import { noFleetOn } from '../steps/missing.ts'
 import { refuseJobs } from '../worlds/world.ts'
 import type { Fault, Observation } from './fault.ts'
+import { despiteTheHost } from './observation.ts'
 import { onMachine, type OnMachine } from './on-machine.ts'
 
 /** What a client of systemd is told whose bus does not answer: sd_bus_call(3), -ENOTCONN. */
@@ -23,13 +24,13 @@ export const refuseStartsFault: Fault<OnMachine<'refuse-starts'>> = {
     yield* refuseJobs(machine, REFUSAL)
     return {
       *begun() {
-        return yield* tried(machine, 'refuses', tuning)
+        return yield* despiteTheHost(machine, () => tried(machine, 'refuses', tuning))
       },
       *mend() {
         yield* refuseJobs(machine, undefined)
       },
       *ended() {
-        return yield* tried(machine, 'starts', tuning)
+        return yield* despiteTheHost(machine, () => tried(machine, 'starts', tuning))
       },
     }
   },

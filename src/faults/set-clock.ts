@@ -11,6 +11,7 @@ import { forMsField, machineField } from '../steps/fields.ts'
 import { setClock } from '../worlds/world.ts'
 import { duration } from './duration.ts'
 import type { Fault, Observation } from './fault.ts'
+import { despiteTheHost } from './observation.ts'
 
 export interface SetClock {
   readonly do: 'set-clock'
@@ -75,13 +76,13 @@ export const setClockFault: Fault<SetClock> = {
     yield* setClock(machine, skewMs)
     return {
       *begun() {
-        return yield* reported(machine, skewMs, tuning)
+        return yield* despiteTheHost(machine, () => reported(machine, skewMs, tuning))
       },
       *mend() {
         yield* setClock(machine, 0)
       },
       *ended() {
-        return yield* reported(machine, 0, tuning)
+        return yield* despiteTheHost(machine, () => reported(machine, 0, tuning))
       },
     }
   },

@@ -11,7 +11,7 @@ import { forMsField, machineField } from '../steps/fields.ts'
 import { noMembers } from '../steps/missing.ts'
 import { slowWatches } from '../worlds/world.ts'
 import type { Fault, Observation } from './fault.ts'
-import { untilSeen } from './observation.ts'
+import { despiteTheHost, untilSeen } from './observation.ts'
 import { byHowMuch, LEAST_DELAY_MS } from './slowed.ts'
 
 export interface SlowWatches {
@@ -45,14 +45,15 @@ export const slowWatchesFault: Fault<SlowWatches> = {
       *begun() {
         const first = yield* timed(step, 'slow', tuning)
         // on a busy host calls take their time, too; to look for long at once would make every such fault last longer
-        return first.verdict === 'inconclusive' ? yield* timed(step, 'slow', tuning, tuning.callTimeoutMs) : first
+        if (first.verdict !== 'inconclusive') return first
+        return yield* despiteTheHost(step.machine, () => timed(step, 'slow', tuning, tuning.callTimeoutMs))
       },
       *mend() {
         yield* slowWatches(step.machine, 0)
       },
       *ended() {
         yield* sleep(step.delayMs) // it is over when the last of what it has held up has come
-        return yield* untilSeen(tuning, () => timed(step, 'quick', tuning))
+        return yield* untilSeen(tuning, () => despiteTheHost(step.machine, () => timed(step, 'quick', tuning)))
       },
     }
   },

@@ -103,6 +103,7 @@ export type WorldRequest =
   | { readonly kind: 'time-peers'; readonly machine: MachineId; readonly peer: MachineId; readonly withinMs: number }
   | { readonly kind: 'mend'; readonly cut: CutId }
   | { readonly kind: 'probe-machine'; readonly machine: MachineId }
+  | { readonly kind: 'is-held-up'; readonly machine: MachineId }
   | { readonly kind: 'probe-member'; readonly machine: MachineId }
   | { readonly kind: 'probe-link'; readonly machine: MachineId; readonly member: MachineId }
   | { readonly kind: 'probe-peers'; readonly machine: MachineId; readonly peer: MachineId }
@@ -195,6 +196,8 @@ export const timePeers = (machine: MachineId, peer: MachineId, withinMs: number)
 export const mend = (id: CutId): WorldCall<void> => call({ kind: 'mend', cut: id })
 /** Does the machine's own program answer on the network? `down`: it has no power or is between two boots. */
 export const probeMachine = (machine: MachineId): WorldCall<Probe> => call({ kind: 'probe-machine', machine })
+/** Should the machine answer, on a host that is too busy to let it do so in time? */
+export const isHeldUp = (machine: MachineId): WorldCall<boolean> => call({ kind: 'is-held-up', machine })
 /** Does the etcd member answer? Asked directly, past every cut. `down`: its machine does not run. */
 export const probeMember = (machine: MachineId): WorldCall<Probe> => call({ kind: 'probe-member', machine })
 /** Does the member answer through the machine's own link to it? `down`: it would not answer without the cut either. */

@@ -73,7 +73,7 @@ class WorldPort {
     })
   }
 
-  do(request: Instant): CutId | Probe | WritesProbe | DeclaredRelease | 'full' | 'has-room' | void {
+  do(request: Instant): CutId | Probe | WritesProbe | DeclaredRelease | 'full' | 'has-room' | boolean | void {
     switch (request.kind) {
       case 'mend':
         this.#cuts.get(request.cut)?.()
@@ -123,6 +123,8 @@ class WorldPort {
         return this.#context.cluster.maintenance.endDefragment(request.machine)
       case 'probe-machine':
         return this.#machine(request.machine).probe()
+      case 'is-held-up':
+        return false
       case 'probe-member':
         return this.#machine(request.machine).probeMember()
       case 'build-release':

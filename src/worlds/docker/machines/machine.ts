@@ -48,10 +48,14 @@ export class DockerMachine {
     return this.#os.runs
   }
 
+  get frozen(): boolean {
+    return this.#freezes > 0
+  }
+
   /** What its member should be doing. */
   get member(): 'runs' | 'paused' | 'down' {
     if (!this.#etcd?.runs) return 'down'
-    return this.#freezes > 0 ? 'paused' : 'runs'
+    return this.frozen ? 'paused' : 'runs'
   }
 
   /** The trial is over: nothing is started any more, and containers may end. */

@@ -243,6 +243,7 @@ export class TrialRun implements AsyncDisposable {
       ...(updates && { [UPDATES_PORT]: operatorsPort(updates, this.#runner.kernel) }),
       [WORLD_PORT]: worldPort({
         recorder: this.#recorder,
+        now: this.#now,
         links: this.#links,
         maintenance: this.#maintenance,
         updates,

@@ -9,6 +9,7 @@ test('a disk that stalls is said to be beyond containers, so that the step is sk
   using maintenance = new Maintenance(() => [])
   const port = worldPort({
     recorder: new Recorder(() => 0),
+    now: () => 0,
     links: new Links([], () => 0),
     machines: new Map(),
     proxyPortOf: () => 0,

@@ -12,12 +12,15 @@ import { MachineContainer } from '../machines/container.ts'
 import type { Maintenance } from '../maintenance/maintenance.ts'
 import { DISK, REFUSAL_FILE, WATCH_DELAY_FILE } from '../in-container/config.ts'
 import { LOSSES_FILE, lossesText } from '../in-container/losses.ts'
+import { isHeldUp } from './held-up.ts'
 import type { HeldWrites } from './held-writes.ts'
 import { type Near, probeLink, probeMachine, probeMember, probePeers, type ProbeTarget, timeLink } from './probes.ts'
 import type { UpdateServerHandle } from '../updates/update-server.ts'
 
 export interface WorldPortOptions {
   readonly recorder: Recorder
+  /** Milliseconds since the run began. */
+  readonly now: () => number
   readonly links: Links
   readonly machines: ReadonlyMap<MachineId, ProbeTarget>
   /** The port of a machine's proxy to the member, for clients or for peers. */
@@ -52,7 +55,7 @@ export function worldPort(options: WorldPortOptions): Port {
 
 async function perform(
   request: Change,
-  { links, machines, proxyPortOf, maintenance, updates, lockServer, writes }: WorldPortOptions,
+  { recorder, now, links, machines, proxyPortOf, maintenance, updates, lockServer, writes }: WorldPortOptions,
 ): Promise<unknown> {
   const at = (id: MachineId): ProbeTarget => {
     const found = machines.get(id)
@@ -113,6 +116,8 @@ async function perform(
       return undefined
     case 'probe-machine':
       return probeMachine(at(request.machine))
+    case 'is-held-up':
+      return isHeldUp(at(request.machine).machine, recorder.events, now())
     case 'probe-member':
       return probeMember(at(request.machine))
     case 'probe-link':
