@@ -14,7 +14,7 @@ import { noMembers, noUpdateEngineOn } from '../steps/missing.ts'
 import { awaitEvent, loseAnswers } from '../worlds/world.ts'
 import { duration } from './duration.ts'
 import type { Fault, Observation } from './fault.ts'
-import { despiteTheHost, untilSeen } from './observation.ts'
+import { untilSeen } from './observation.ts'
 
 export interface LoseAnswer extends Omit<LostAnswers, 'callTimeoutMs'> {
   readonly do: 'lose-answer'
@@ -180,7 +180,8 @@ const untilTried = (
   expected: 'lost' | 'answered',
   tuning: Tuning,
 ): Program<Observation> =>
-  untilSeen(tuning, () => despiteTheHost(machine, () => tried(machine, calls, expected, tuning)), {
+  untilSeen(tuning, () => tried(machine, calls, expected, tuning), {
+    machine,
     isEnough: ({ verdict }) => verdict !== 'inconclusive',
   })
 

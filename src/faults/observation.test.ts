@@ -2,25 +2,12 @@ import { expect, test } from '@jest/globals'
 import { QUICK } from '../machine/tuning.ts'
 import type { Host } from '../runtime/host.ts'
 import { now, type Program } from '../runtime/operation.ts'
-import { RandomStream } from '../runtime/random.ts'
-import { virtualRunner } from '../runtime/virtual.ts'
 import { type Probe, WORLD_PORT } from '../worlds/world.ts'
 import type { Observation } from './fault.ts'
-import { answering, answersAgain, despiteTheHost } from './observation.ts'
+import { answering, answersAgain, despiteTheHost, untilSeen } from './observation.ts'
+import { witnessed } from './witness-fixture.ts'
 
-/** Its verdict, and after how many seconds. */
-function witnessed(looking: Program<Observation>, isHeldUp = false): readonly unknown[] {
-  const ended: unknown[] = []
-  function* witness(): Program<void> {
-    ended.push((yield* looking).verdict, (yield* now()) / 1_000)
-  }
-  const { kernel, timers } = virtualRunner()
-  const random = new RandomStream(1, 'conductor')
-  const ports: Host['ports'] = { [WORLD_PORT]: (_, reply) => reply.answer(isHeldUp) }
-  kernel.start('witness', { name: 'conductor', random, ports, record() {}, crashed() {}, frozen: false }, witness())
-  timers.advance(3_600_000)
-  return ended
-}
+const heldUp = (isHeldUp: boolean) => (): Host['ports'] => ({ [WORLD_PORT]: (_, reply) => reply.answer(isHeldUp) })
 
 test.each<[Probe, number, string, number]>([
   ['silent', 30, 'seen', 30],
@@ -43,6 +30,17 @@ test.each([
     function* look(): Program<Observation> {
       return answering('m0', (yield* now()) < 1_000 * seconds ? 'down' : 'answers')
     }
-    expect(witnessed(despiteTheHost('m0', look), isHeldUp)).toEqual([verdict, after])
+    expect(witnessed(despiteTheHost('m0', look), heldUp(isHeldUp))).toEqual([verdict, after])
   },
 )
+
+test.each<[Probe, string]>([
+  ['silent', 'unseen'],
+  ['down', 'inconclusive'],
+])('a machine that the host holds up for good (%s) has its grace once', (probe, verdict) => {
+  function* look(): Program<Observation> {
+    yield* now()
+    return answering('m0', probe)
+  }
+  expect(witnessed(untilSeen(QUICK, look, { machine: 'm0' }), heldUp(true))).toEqual([verdict, 72.4])
+})

@@ -35,6 +35,8 @@ interface Looking {
   readonly graceMs?: number
   /** Between two looks; absent: a quarter of a boot. */
   readonly everyMs?: number
+  /** Who is asked. While the host holds it up, nothing but `seen` is taken for its answer. */
+  readonly machine?: string
 }
 
 /** Waits until it answers. */
@@ -57,26 +59,32 @@ export function answersAgain(
 export function* untilSeen(
   tuning: Tuning,
   look: () => Program<Observation>,
-  { isEnough = ({ verdict }) => verdict === 'seen', graceMs = GRACE_MS, everyMs }: Looking = {},
+  { isEnough = ({ verdict }) => verdict === 'seen', graceMs = GRACE_MS, everyMs, machine }: Looking = {},
 ): Program<Observation> {
   const deadline = (yield* now()) + observeMs(tuning)
   for (;;) {
     const seen = yield* look()
+    if (machine !== undefined && (yield* waitedForTheHost(machine, seen, deadline + graceMs))) continue
     if (isEnough(seen) || (yield* now()) >= deadline + (seen.verdict === 'unseen' ? graceMs : 0)) return seen
     yield* sleep(everyMs ?? Math.ceil(tuning.bootMs / 4))
   }
 }
-
-const ASK_AGAIN_MS = 200
 
 /** Looks once, and again only while a busy host may be why the machine did not show it. One that is off or hangs is not waited for. */
 export function* despiteTheHost(machine: string, look: () => Program<Observation>): Program<Observation> {
   const deadline = (yield* now()) + GRACE_MS
   for (;;) {
     const seen = yield* look()
-    if (seen.verdict === 'seen' || (yield* now()) >= deadline || !(yield* isHeldUp(machine))) return seen
-    yield* sleep(ASK_AGAIN_MS)
+    if (!(yield* waitedForTheHost(machine, seen, deadline))) return seen
   }
+}
+
+const ASK_AGAIN_MS = 200
+
+function* waitedForTheHost(machine: string, { verdict }: Observation, deadline: number): Program<boolean> {
+  if (verdict === 'seen' || (yield* now()) >= deadline || !(yield* isHeldUp(machine))) return false
+  yield* sleep(ASK_AGAIN_MS)
+  return true
 }
 
 /** How long the end of a fault may take to show: a boot, an election, and slack for a slow host. */

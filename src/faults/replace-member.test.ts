@@ -2,10 +2,7 @@ import { expect, test } from '@jest/globals'
 import { runTrialNow } from '../harness/trial.ts'
 import { reference } from '../machine/reference.ts'
 import { QUICK } from '../machine/tuning.ts'
-import type { Host } from '../runtime/host.ts'
 import { ok } from '../runtime/operation.ts'
-import { RandomStream } from '../runtime/random.ts'
-import { virtualRunner } from '../runtime/virtual.ts'
 import { cluster } from '../schedule/arbitrary.ts'
 import { parseSchedule } from '../schedule/codec.ts'
 import type { Schedule, Step } from '../schedule/schedule.ts'
@@ -13,6 +10,7 @@ import { STORE_PORT } from '../store/contract.ts'
 import { simWorld } from '../worlds/sim/sim-world.ts'
 import { WORLD_PORT } from '../worlds/world.ts'
 import { takenIn } from './replace-member.ts'
+import { witnessed } from './witness-fixture.ts'
 
 const schedule = (members: number, ...steps: readonly Step[]): Schedule => ({
   ...{ seatrial: 'schedule', version: 1, seed: 1 },
@@ -61,21 +59,9 @@ test.each([
   [45, 'seen'],
   [Infinity, 'unseen'],
 ])('a new member that a busy host takes %d s to start is %s', (seconds, verdict) => {
-  const { kernel, timers } = virtualRunner()
-  const ports: Host['ports'] = {
+  const [seen] = witnessed(takenIn('etcd on m0', 'm0', QUICK), (clock) => ({
     [STORE_PORT]: (_, reply) => reply.answer(ok({ revision: 1 })),
-    [WORLD_PORT]: (_, reply) => reply.answer(timers.now() < 1_000 * seconds ? 'silent' : 'answers'),
-  }
-  const host = {
-    name: 'conductor',
-    random: new RandomStream(1, 'conductor'),
-    ports,
-    record() {},
-    crashed() {},
-    frozen: false,
-  }
-  const endings: unknown[] = []
-  kernel.start('witness', host, takenIn('etcd on m0', 'm0', QUICK), (ending) => endings.push(ending))
-  timers.advance(3_600_000)
-  expect(endings).toMatchObject([{ value: { verdict } }])
+    [WORLD_PORT]: (_, reply) => reply.answer(clock() < 1_000 * seconds ? 'silent' : 'answers'),
+  }))
+  expect(seen).toBe(verdict)
 })

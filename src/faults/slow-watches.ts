@@ -53,7 +53,7 @@ export const slowWatchesFault: Fault<SlowWatches> = {
       },
       *ended() {
         yield* sleep(step.delayMs) // it is over when the last of what it has held up has come
-        return yield* untilSeen(tuning, () => despiteTheHost(step.machine, () => timed(step, 'quick', tuning)))
+        return yield* untilSeen(tuning, () => timed(step, 'quick', tuning), { machine: step.machine })
       },
     }
   },

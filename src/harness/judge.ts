@@ -30,7 +30,7 @@ const promisesOf = ({ invariants: own = [], except = [] }: OwnPromises): readonl
 /** @param tried a setting alone will do; what a schedule expects of its units is taken into account */
 export function judge(tried: Setting | Schedule, events: readonly Event[], own: OwnPromises = {}): Judgement {
   const view = viewOf(tried, events, 'steps' in tried ? expectedOf(tried) : undefined)
-  const judged = despiteTheHost(view, judgeInvariants(view, promisesOf(own)))
+  const judged = withLatenessExcused(view, judgeInvariants(view, promisesOf(own)))
   const verdict = worst(judged)
   const late = judged.some(isLate)
   const asked = own.goals?.map((goal) => askOwnGoal(goal, view)) ?? []
@@ -75,7 +75,7 @@ function judgeInvariants(view: View, promises: readonly Invariant[]): readonly I
 const isLate = ({ nature, verdict }: InvariantVerdict): boolean => nature === 'liveness' && verdict.kind === 'violated'
 
 /** A starved host may be why something came late, which must not hide that something happened that never may. */
-function despiteTheHost(view: View, judged: readonly InvariantVerdict[]): readonly InvariantVerdict[] {
+function withLatenessExcused(view: View, judged: readonly InvariantVerdict[]): readonly InvariantVerdict[] {
   const starved = starvation(view)
   if (!starved || worst(judged.filter((each) => !isLate(each))) !== 'violated') return judged
   const verdict = { kind: 'undecided', why: `it did not come about in time, but ${starved.why}` } as const
