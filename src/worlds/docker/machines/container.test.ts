@@ -31,6 +31,16 @@ test('anything else is', async () => {
   await expect(unpausable(broken, 60_000).pause()).rejects.toBe(broken)
 })
 
+test.each([
+  [2, ['b', 'c']],
+  [5, ['a', 'b', 'c']],
+])('sightings of the store do not push the last %d lines out of a log', async (lines, last) => {
+  const log = ['a', 'b', ...Array.from({ length: 40 }, (_, n) => `store revision ${n} seen at 1`), 'c']
+  const framed = (line: string) => Buffer.from([1, 0, 0, 0, 0, 0, 0, line.length + 1, ...Buffer.from(`${line}\n`)])
+  const logs = async ({ tail }: { tail: number }) => Buffer.concat(log.slice(-tail).map(framed))
+  expect(await new MachineContainer({ logs } as unknown as Dockerode.Container).tail(lines)).toEqual(last)
+})
+
 describe('a run of a container', () => {
   const nobody = { push: () => {}, end: () => {} }
 

@@ -83,8 +83,12 @@ export class MachineContainer {
   /** The last lines that it wrote, as the engine kept them. */
   async tail(lines: number): Promise<readonly string[]> {
     try {
-      const last = linesOf(await this.#container.logs({ stdout: true, stderr: true, tail: lines }))
-      return last.filter((line) => parseSighting(line) === undefined)
+      // the engine counts sightings as lines too
+      for (let tail = lines; ; tail *= 8) {
+        const last = linesOf(await this.#container.logs({ stdout: true, stderr: true, tail }))
+        const said = last.filter((line) => parseSighting(line) === undefined)
+        if (said.length >= lines || last.length < tail) return said.slice(-lines)
+      }
     } catch {
       return ['(the engine has no log of it)']
     }
