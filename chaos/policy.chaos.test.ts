@@ -4,6 +4,7 @@ import { expect, test } from '@jest/globals'
 import { runTrial } from '../src/harness/trial.ts'
 import { reference } from '../src/machine/reference.ts'
 import { QUICK } from '../src/machine/tuning.ts'
+import { startOf } from '../src/machine/window.ts'
 import { cluster } from '../src/schedule/arbitrary.ts'
 import type { Schedule } from '../src/schedule/schedule.ts'
 import { dockerWorld } from '../src/worlds/docker/docker-world.ts'
@@ -11,14 +12,14 @@ import { hasHeld, patiently } from './as-expected.ts'
 
 const machines = cluster({ both: 3 }).machines
 
-/** When the windows open, in milliseconds since the run began: time enough to boot before that. */
-const MIDNIGHT = 12_000
+/** When the windows open. */
+const MIDNIGHT = startOf('2026-03-29T00:00:00Z')
 
 const schedule: Schedule = {
   seatrial: 'schedule',
   version: 1,
   seed: 1,
-  startsAt: '2026-03-28T23:59:48Z',
+  startsAt: '2026-03-28T23:59:55Z',
   topology: {
     machines: [
       {
@@ -48,7 +49,9 @@ test('machines wait for their windows, one with the strategy off for its operato
   const reboots = recording.events.filter((event) => event.kind === 'reboot.started')
   expect(reboots.map(({ machine }) => machine).toSorted()).toEqual(['m0', 'm1', 'm2'])
   expect(reboots.find(({ machine }) => machine === 'm2')).toMatchObject({ strategy: 'locksmithctl' })
-  const early = reboots.filter(({ machine, at }) => machine !== 'm2' && at < MIDNIGHT)
+  const early = reboots.filter(
+    ({ machine, at }) => machine !== 'm2' && startOf(tried.schedule.startsAt) + at < MIDNIGHT,
+  )
   expect(early).toEqual([])
 })
 

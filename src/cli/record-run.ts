@@ -1,7 +1,7 @@
 // Runs a trial and writes it to its directory: what `run`, `replay` and `up` have in common.
 
 import type { Orders } from '../harness/orders.ts'
-import { runTrial } from '../harness/trial.ts'
+import { runTrial, toPlayIn } from '../harness/trial.ts'
 import type { Event } from '../history/event.ts'
 import type { RunResult } from '../reporting/result.ts'
 import type { Schedule } from '../schedule/schedule.ts'
@@ -36,7 +36,9 @@ export interface RecordedRun {
 
 /** @throws UsageError when the directory cannot be used; what `runTrial` throws */
 export async function recordRun(options: RecordOptions): Promise<RecordedRun> {
-  const { schedule, world: name, platform, platformPath, out, called, signal, onEvent, orders, origin } = options
+  const { world: name, platform, platformPath, out, called, signal, onEvent, orders, origin } = options
+  // a run that is interrupted is judged by the schedule at the head of its history
+  const schedule = toPlayIn(name, options.schedule, orders)
   const own = await ownPromises()
   const startedAt = new Date()
   const about = { world: name, platform: platform.platform.name, platformPath, directory: out, called, startedAt }

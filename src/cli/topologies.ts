@@ -2,6 +2,7 @@
 
 import type { SetPolicy } from '../actions/set-policy.ts'
 import type { DrawnUnit } from '../actions/units-arbitrary.ts'
+import { startWithoutWait } from '../harness/head-start.ts'
 import type { Setting } from '../machine/setting.ts'
 import { TOPOLOGIES } from '../machine/topologies.ts'
 import { hasFleet, strategyOf, type Topology } from '../machine/topology.ts'
@@ -56,7 +57,8 @@ export async function takenApart(text: string): Promise<TakenApart> {
     throw new UsageError(`there is no topology "${text}", expected one of ${known}, or the path of a schedule`)
   }
   const schedule = await readSetting(text)
-  const { topology, tuning, startsAt, apps, steps } = schedule
+  const { topology, tuning, apps, steps } = schedule
+  const startsAt = startWithoutWait(schedule)
   const brings = steps.some((step) => 'file' in step)
   const units = brings && hasFleet(topology) ? unitsBrought(withItsFiles(text, schedule)) : {}
   const limits = limitsIn(steps)

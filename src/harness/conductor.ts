@@ -46,6 +46,8 @@ export function* conduct(written: Schedule, { orders, tellsLate = false, livenes
     return yield* record<ConductorFact>({ kind: 'harness.fault', what: 'the world did not come up', evidence })
   }
 
+  yield* sleepUntil(schedule.stormAt ?? 0)
+
   yield* phase('storm')
   const storm = new Storm(schedule, quiescence)
   const steps = orders ? yield* playOrders(storm, orders) : yield* playSchedule(storm, tellsLate)
@@ -57,8 +59,7 @@ export function* conduct(written: Schedule, { orders, tellsLate = false, livenes
     if (healed.winner === 'late') return yield* phase('judge')
   } else yield* all(steps)
   // a fault has not done its harm before the last call is made that it held up
-  const lingersMs = quiescence.healedAt - (yield* now())
-  if (lingersMs > 0) yield* sleep(lingersMs)
+  yield* sleepUntil(quiescence.healedAt)
 
   yield* phase('settle')
   const isAtRest = yield* liveness ? settleUntilKept(liveness, quiescence, tuning) : settle(quiescence, tuning)
@@ -180,6 +181,11 @@ function* all(tasks: readonly Task<void>[]): Program<void> {
     const ending = yield* join(task)
     if (ending.kind === 'threw') throw ending.error
   }
+}
+
+function* sleepUntil(at: number): Program<void> {
+  const leftMs = at - (yield* now())
+  if (leftMs > 0) yield* sleep(leftMs)
 }
 
 function* pause(ms: number): Program<void> {

@@ -8,6 +8,7 @@ import type { Schedule } from '../schedule/schedule.ts'
 import type { InstantWorld, Recording, Trial, World } from '../worlds/world.ts'
 import { Attempts } from './attempts.ts'
 import { conduct, type Conducting } from './conductor.ts'
+import { withHeadStart } from './head-start.ts'
 import { judge, type OwnPromises } from './judge.ts'
 import { withMeasuredApps } from './measured-apps.ts'
 import { type Orders, ORDERS_PORT } from './orders.ts'
@@ -31,12 +32,17 @@ export interface TrialOptions extends OwnPromises {
   readonly orders?: Orders
 }
 
+/** What is played of a schedule in that world. Whoever gives orders is not kept waiting for the calendar. */
+export const toPlayIn = (world: World['name'], schedule: Schedule, orders?: Orders): Schedule =>
+  world === 'docker' && !orders ? withHeadStart(schedule) : schedule
+
 export async function runTrial(
   world: World,
-  schedule: Schedule,
+  written: Schedule,
   platform: Platform,
   { signal, onEvent, orders, ...own }: TrialOptions = {},
 ): Promise<Tried> {
+  const schedule = toPlayIn(world.name, written, orders)
   const isReal = world.name === 'docker'
   const trial = (attempt: Attempt): Trial => trialOf(schedule, platform, own, attempt, { orders, tellsLate: isReal })
   // orders are given only once

@@ -96,6 +96,8 @@ export interface Schedule extends Setting {
    * before. Absent: each has its instant, whatever became of the others.
    */
   readonly inTurn?: true | undefined
+  /** The storm begins no sooner, in milliseconds since the run began. Absent: as soon as the cluster is up. */
+  readonly stormAt?: number | undefined
   readonly steps: readonly Step[]
   readonly expect?: Expectation | undefined
 }
@@ -161,6 +163,13 @@ export const scheduleSchema: z.ZodType<Schedule> = z
       .optional()
       .describe(
         'What the calendar shows when the run begins, such as 2026-01-04T23:30:00Z; reboot windows go by it. Absent: a Monday at midnight, UTC',
+      ),
+    stormAt: z
+      .int()
+      .nonnegative()
+      .optional()
+      .describe(
+        'The storm begins no sooner than so many milliseconds after the run. Absent: as soon as the cluster is up',
       ),
     apps: appsSchema
       .optional()
