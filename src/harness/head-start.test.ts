@@ -44,13 +44,14 @@ test('the schedule as it was played is played the same way again, in either worl
   }
 })
 
-test.each([{ window }, { text: 'REBOOT_WINDOW_START=0:00\nREBOOT_WINDOW_LENGTH=4s\n' }])(
-  'a window that a step brings counts too: %j',
-  (conf) => {
-    const steps = [{ when: { at: 0 }, do: 'configure', machine: 'm1', ...conf } as const]
-    expect(withHeadStart({ ...anyTime, steps }).startsAt).toBe('2026-01-04T23:59:50Z')
-  },
-)
+test.each([
+  { window },
+  { text: 'REBOOT_WINDOW_START=0:00\nREBOOT_WINDOW_LENGTH=4s\n' },
+  { text: '[[updates.periodic.window]]\n' },
+])('a window that a step brings counts too: %j', (conf) => {
+  const steps = [{ when: { at: 0 }, do: 'configure', machine: 'm1', ...conf } as const]
+  expect(withHeadStart({ ...anyTime, steps }).startsAt).toBe('2026-01-04T23:59:50Z')
+})
 
 test('nothing waits where the calendar does not matter, nor in the simulation', async () => {
   expect(withHeadStart(anyTime)).toBe(anyTime)

@@ -14,7 +14,7 @@ const headStartMs = ({ topology }: Schedule): number =>
 const goesByCalendar = ({ startsAt, topology, steps }: Schedule): boolean =>
   startsAt !== undefined ||
   topology.machines.some(hasHours) ||
-  steps.some((step) => step.do === 'configure' && (step.window !== undefined || step.text?.includes('REBOOT_WINDOW')))
+  steps.some((step) => step.do === 'configure' && (step.window !== undefined || /window/i.test(step.text ?? '')))
 
 /** The schedule as containers play it. One that says when its storm begins, as one that they have played does, stays as it is. */
 export function withHeadStart(schedule: Schedule): Schedule {
