@@ -18,6 +18,8 @@ export class LocksmithctlBench implements CtlDependencies {
   /** Endpoints that do not answer, with what becomes of their calls; and what becomes of writes everywhere. */
   readonly bad = new Map<string, Outcome<never>>()
   onWrite: 'applied' | 'lost' | 'raced' = 'applied'
+  /** What a call would take at an endpoint: one that is given less time is not answered. */
+  readonly takesMs = new Map<string, number>()
   root = true
   machineId: string | undefined = ME
   reboots = 0
@@ -26,11 +28,13 @@ export class LocksmithctlBench implements CtlDependencies {
   told: unknown[] = []
   onTell: Outcome<unknown> = ok('will reboot')
 
-  async openStore(_kernel: unknown, endpoints: readonly string[]) {
+  async openStore(_kernel: unknown, endpoints: readonly string[], withinMs: number) {
     let current = 0
     const port: Port = (asked, reply) => {
-      const { request } = asked as StoreEnvelope
-      const refusal = this.bad.get(endpoints[current] as string)
+      const { request, options } = asked as StoreEnvelope
+      const endpoint = endpoints[current] as string
+      const isLate = (this.takesMs.get(endpoint) ?? 0) > (options.withinMs ?? withinMs)
+      const refusal = isLate ? unknown('no answer in time') : this.bad.get(endpoint)
       if (refusal) {
         current = (current + 1) % endpoints.length
         return reply.answer(refusal)

@@ -142,3 +142,13 @@ describe('another lock that may be meant', () => {
     expect(ctl.errors).toEqual([expect.stringMatching(/^Note: airlock has a lock of its own for app/)])
   })
 })
+
+test.each([
+  ['the only one is waited for', ['slow'], 0],
+  ['and so is the last', ['dead', 'slow'], 0],
+  ['one before it must leave time for the others', ['slow', 'dead'], 1],
+])('of endpoints that take half of the time-out %s', async (_, endpoints, exit) => {
+  const bench = new LocksmithctlBench()
+  bench.takesMs.set('slow', 300_000).set('dead', Infinity)
+  expect(await bench.run('status', undefined, { endpoints, timeoutMs: 600_000 })).toBe(exit)
+})

@@ -12,7 +12,7 @@ import type { Kernel } from '../../runtime/kernel.ts'
 import { liveRunner } from '../../runtime/live.ts'
 import type { Outcome, Program } from '../../runtime/operation.ts'
 import { WIRE_PORT } from '../../runtime/wire.ts'
-import { FAILURES, range, STORE_PORT } from '../../store/contract.ts'
+import { FAILURES, range, STORE_PORT, type StoreEnvelope } from '../../store/contract.ts'
 import { UsageError } from '../exit.ts'
 import { CTL_USAGE } from './locksmithctl-usage.ts'
 import { operatorRunner, type Run } from './operator-runner.ts'
@@ -150,10 +150,20 @@ async function atStore(
   }
   await using store = opened
   let mayHaveHappened = false
-  const run = operatorRunner(runner.kernel, { [STORE_PORT]: store.port }, (event) => {
+  const endsAt = Date.now() + timeoutMs
+  let hasOthers = true
+  // With nobody else to turn to, a call has all the time that is left. It always has its share: a slot may have to be given back.
+  const port: Port = (asked, reply) => {
+    const { request, options } = asked as StoreEnvelope
+    const leftMs = hasOthers ? 0 : endsAt - Date.now()
+    store.port({ request, options: { ...options, withinMs: Math.max(withinMs, leftMs) } }, reply)
+  }
+  const run = operatorRunner(runner.kernel, { [STORE_PORT]: port }, (event) => {
     if (event.kind === 'lock.attempt-ended' && 'outcome' in event) mayHaveHappened = event.outcome === 'unknown'
   })
-  if (!(await run(anyAnswers(endpoints.length, group)))) {
+  const isAnswered = await run(anyAnswers(endpoints.length - 1, group))
+  hasOthers = false
+  if (!isAnswered && !(await run(anyAnswers(1, group)))) {
     return fail(dependencies, `no etcd endpoints available, tried: ${endpoints.join(', ')}`)
   }
   const answer = await work(run)
