@@ -2,7 +2,8 @@
 
 import { dirname, resolve } from 'node:path'
 import type { Command } from 'commander'
-import { faultScheduleOf, parseFaultSchedule } from '../../containers/trial/codec.ts'
+import { namesOfCopies } from '../../containers/compose/project.ts'
+import { faultScheduleOf, misfit, parseFaultSchedule } from '../../containers/trial/codec.ts'
 import { runTrial } from '../../containers/trial/conductor.ts'
 import type { EarlierRun } from '../../containers/trial/earlier.ts'
 import { replayableOf, type Verdict } from '../../containers/trial/result.ts'
@@ -18,7 +19,7 @@ import { otherShell, refuseWithoutItsServices } from '../containers/replayed.ts'
 import { openServices, ownVariables, projectOf, toldPlainly, triedServices } from '../containers/services.ts'
 import type { ReadProject } from '../containers/shell.ts'
 import { folderOfRun, inFolder } from '../containers/typed-in.ts'
-import { EXIT, type ExitCode } from '../exit.ts'
+import { EXIT, type ExitCode, UsageError } from '../exit.ts'
 import { Interrupt } from '../interrupt.ts'
 import { notice } from '../notice.ts'
 import { readText } from '../read-text.ts'
@@ -44,7 +45,11 @@ export async function runContainersCommand(
   refuseStrangers(command)
   const schedule = file === undefined ? faultScheduleOf(CALM) : await toldPlainly(file, () => scheduleIn(file))
   const tried = triedServices(options)
-  return EXIT[await play(schedule, await toldPlainly(undefined, () => projectOf(tried)), options)]
+  const read = await toldPlainly(undefined, () => projectOf(tried))
+  // which of them still run is known only once they are started, but nobody should wait for images to hear of a slip
+  const problem = misfit(schedule, read.project.services.flatMap(namesOfCopies))
+  if (problem !== undefined) throw new UsageError(`${file}: ${problem}`)
+  return EXIT[await play(schedule, read, options)]
 }
 
 function scheduleIn(file: string): FaultSchedule {

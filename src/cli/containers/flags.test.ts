@@ -13,6 +13,11 @@ const folder = mkdtempSync(join(tmpdir(), 'seatrial-flags-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 const slip = join(folder, 'slip.yaml')
 writeFileSync(slip, 'seatrial: container-schedule\nversion: 1\nsteps:\n  - { at: 1s, do: kill, service: a, for: 3 }\n')
+const mistyped = join(folder, 'mistyped.yaml')
+writeFileSync(
+  mistyped,
+  'seatrial: container-schedule\nversion: 1\nsteps: [{ at: 1s, do: kill, service: wep, for: 1s }]',
+)
 
 const shop = join(folder, 'shop.yaml')
 writeFileSync(shop, 'services: { web: { image: w }, db: { image: d, scale: 2 } }')
@@ -53,6 +58,11 @@ test.each<[string, () => unknown, RegExp]>([
     'commands in no service',
     () => runContainersCommand(undefined, { compose: [shop], workload: 'test:/t' }, typed()),
     /^--workload: no service is called test, expected web, db, db-1, db-2$/,
+  ],
+  [
+    'a fault on no service',
+    () => runContainersCommand(mistyped, { compose: [shop], workload: 'web:/t' }, typed()),
+    /mistyped\.yaml: steps\[0\]: there is no service "wep".*web/,
   ],
   [
     'a folder without commands',
