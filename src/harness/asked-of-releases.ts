@@ -14,10 +14,13 @@ import {
   strictGroupOf,
 } from '../updates/rollout/catalogue.ts'
 import type { Policy } from '../updates/rollout/policy.ts'
-import { isNewer } from '../updates/version.ts'
+import { compareVersions, isNewer } from '../updates/version.ts'
 
-/** Undefined: the step is not about releases. */
-export function askedOfReleases(step: Step): AskedOfReleases | undefined {
+/**
+ * Undefined: the step is not about releases.
+ * @param steps all of its schedule
+ */
+export function askedOfReleases(step: Step, steps: readonly Step[]): AskedOfReleases | undefined {
   switch (step.do) {
     case 'publish': {
       const { version, channel, behaviour } = step
@@ -28,6 +31,19 @@ export function askedOfReleases(step: Step): AskedOfReleases | undefined {
           CHANNEL_ORDER.indexOf(channel) <= 0 &&
           isTakenBy(catalogue, version, channel, behaviour !== 'unsigned') &&
           catalogue.packages.every((each) => isNewer(version, each.version)),
+        isInOrderByOurRules(catalogue) {
+          const release = packageOf(catalogue, version)
+          const isSameBuild = (other: Step): boolean =>
+            other.do !== 'publish' || other.version !== version || other.behaviour === behaviour
+          const fits = release
+            ? isOfferable(release, channel) && steps.every(isSameBuild)
+            : catalogue.packages.every((each) => compareVersions(version, each.version) !== 0)
+          return (
+            fits &&
+            CHANNEL_ORDER.indexOf(channel) <= 0 &&
+            (pointsAt(catalogue, channel, version) || isTakenBy(catalogue, version, channel, behaviour !== 'unsigned'))
+          )
+        },
       }
     }
     case 'promote': {
@@ -35,17 +51,12 @@ export function askedOfReleases(step: Step): AskedOfReleases | undefined {
       return {
         about: [`${version} on ${channel}`],
         isDone: (catalogue) => hasStood(catalogue, version, channel),
-        isInOrder(catalogue) {
-          const [release, before] = [packageOf(catalogue, version), CHANNEL_ORDER[CHANNEL_ORDER.indexOf(channel) - 1]]
-          if (release === undefined || before === undefined) return false
-          const passesFloor = catalogue.packages.some(({ floor }) => floor !== undefined)
-          return (
-            hasStood(catalogue, version, before) &&
-            isOfferable(release, channel) &&
-            isTakenBy(catalogue, version, channel, release.signature !== undefined) &&
-            !passesFloor
-          )
-        },
+        isInOrder: (catalogue) =>
+          CHANNEL_ORDER.indexOf(channel) > 0 &&
+          catalogue.packages.every(({ floor }) => floor === undefined) &&
+          mayPromote(catalogue, version, channel),
+        isInOrderByOurRules: (catalogue) =>
+          pointsAt(catalogue, channel, version) || mayPromote(catalogue, version, channel),
       }
     }
     case 'withdraw': {
@@ -62,6 +73,12 @@ export function askedOfReleases(step: Step): AskedOfReleases | undefined {
         about: [`${version} barred`],
         isDone: (catalogue) => isSameSet(packageOf(catalogue, version)?.blacklistedChannels ?? [], channels),
         isInOrder: mayBeRefused,
+        isInOrderByOurRules(catalogue) {
+          const release = packageOf(catalogue, version)
+          const needsIt = (channel: string): boolean =>
+            release?.floor === undefined ? pointsAt(catalogue, channel, version) : hasStood(catalogue, version, channel)
+          return release !== undefined && channels.every((each) => channelOf(catalogue, each) && !needsIt(each))
+        },
       }
     }
     case 'mark-floor': {
@@ -73,6 +90,11 @@ export function askedOfReleases(step: Step): AskedOfReleases | undefined {
           return release?.floor !== undefined || release?.withdrawn === true // nobody can pass through that
         },
         isInOrder: mayBeRefused,
+        isInOrderByOurRules(catalogue) {
+          const release = packageOf(catalogue, version)
+          if (release === undefined || release.withdrawn || step.reason.trim() === '') return false
+          return !release.blacklistedChannels?.some((channel) => hasStood(catalogue, version, channel))
+        },
       }
     }
     case 'set-policy': {
@@ -109,6 +131,22 @@ const isSameSet = (some: readonly string[], others: readonly string[]): boolean 
 
 const hasStood = (catalogue: Catalogue, version: string, channel: string): boolean =>
   channelOf(catalogue, channel)?.stood.includes(version) === true
+
+const pointsAt = (catalogue: Catalogue, channel: string, version: string): boolean =>
+  channelOf(catalogue, channel)?.version === version
+
+/** It has stood on the channel before, where there is one, and every floor below it on this one. */
+function mayPromote(catalogue: Catalogue, version: string, channel: string): boolean {
+  const [release, before] = [packageOf(catalogue, version), CHANNEL_ORDER[CHANNEL_ORDER.indexOf(channel) - 1]]
+  const floors = catalogue.packages.filter((each) => each.floor !== undefined && isNewer(version, each.version))
+  return (
+    release !== undefined &&
+    isOfferable(release, channel) &&
+    isTakenBy(catalogue, version, channel, release.signature !== undefined) &&
+    (before === undefined || hasStood(catalogue, version, before)) &&
+    floors.every((floor) => !isOfferable(floor, channel) || hasStood(catalogue, floor.version, channel))
+  )
+}
 
 /** The channel is there, points at nothing newer, and requires no signature that the release lacks. */
 function isTakenBy(catalogue: Catalogue, version: string, channel: string, isSigned: boolean): boolean {

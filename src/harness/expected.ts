@@ -30,7 +30,7 @@ export function expectedOf({ topology, steps, expect }: Schedule): Expected {
     lists: byNumber(steps, (step) =>
       step.do === 'list' ? (detail: string) => listedIn(step.what, detail) : undefined,
     ),
-    releases: byNumber(steps, askedOfReleases),
+    releases: byNumber(steps, (step) => askedOfReleases(step, steps)),
     locks: byNumber(steps, (step) => askedOfLock(step, topology)),
     hungServers: byNumber(steps, hungServer),
     outages: byNumber(steps, takenOut),

@@ -12,8 +12,10 @@ export interface AskedOfReleases {
   readonly about: readonly string[]
   /** Whether the catalogue is as was asked. */
   readonly isDone: (catalogue: Catalogue) => boolean
-  /** Whether there is nothing in the catalogue for which it may be refused. */
+  /** Whether there is nothing in the catalogue for which any server may refuse it. */
   readonly isInOrder: (catalogue: Catalogue) => boolean
+  /** The same for a server that keeps our catalogue, which owes more. Absent: it does not. */
+  readonly isInOrderByOurRules?: (catalogue: Catalogue) => boolean
 }
 
 /** What an operator asks of the reboot lock of a group. */

@@ -141,6 +141,17 @@ describe('releases-accepted', () => {
     expect(violatedBy(without.ask(PROMOTE, 'refused').judged())).toEqual(['releases-accepted'])
   })
 
+  test.each<Step>([
+    PUBLISH,
+    { ...PROMOTE, channel: 'alpha' },
+    { when: { at: 0 }, do: 'mark-floor', version: '2.0.0', reason: 'why' },
+    { when: { at: 0 }, do: 'blacklist', version: '2.0.0', channels: ['beta'] },
+  ])("is violated where a release that is there is refused a $do, but not by somebody else's server", (step) => {
+    expect(violatedBy(published().ask(step, 'refused').judged())).toEqual(['releases-accepted'])
+    const theirs = published().then((story) => story.say('updates', { kind: 'updates.on-trial', program: 'mine' }))
+    expect(violatedBy(theirs.ask(step, 'refused').judged())).not.toContain('releases-accepted')
+  })
+
   test('says nothing of one that is out of order, or that a fault may have disturbed', () => {
     expect(violatedBy(new Desk().ask(PROMOTE, 'fail').judged())).toEqual([])
     const without = published().then((story) => story.say('store', { kind: 'store.quorum', has: false }))

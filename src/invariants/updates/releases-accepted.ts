@@ -26,6 +26,7 @@ export const releasesAccepted: Invariant = {
 
 /** The answers to requests that were in order, and that nothing disturbed. A server that cannot tell has no reason to refuse. */
 function* dueOf(view: View): Generator<EventOf<'operator.answered'>> {
+  const isOurs = !view.byKind.has('updates.on-trial')
   for (const { asked, applied, answered } of requestsOf(view)) {
     if (answered === undefined) continue
     const [from, until] = [applied.at - CLOCK_SLACK_MS, answered.at + CLOCK_SLACK_MS]
@@ -33,7 +34,8 @@ function* dueOf(view: View): Generator<EventOf<'operator.answered'>> {
     const meanwhile = versions.filter(({ event }) => event && event.at >= from && event.at <= until).length
     if (meanwhile > (answered.outcome === 'fail' ? 0 : 1)) continue
     const catalogue = versions.findLast(({ event }) => (event?.at ?? 0) < from || event === undefined)?.catalogue
-    if (!catalogue || !asked.isInOrder(catalogue)) continue
+    const isInOrder = (isOurs && asked.isInOrderByOurRules) || asked.isInOrder
+    if (!catalogue || !isInOrder(catalogue)) continue
     if (answered.refused === true || isCalm(view, applied.at, answered.at)) yield answered
   }
 }
