@@ -2,7 +2,6 @@
 
 import { JOBS } from '../../fleet/registry/keys.ts'
 import type { Snapshot } from '../../fleet/snapshot.ts'
-import type { Unit } from '../../fleet/unit.ts'
 import type { EventOf, MachineId } from '../../history/event.ts'
 import { fleetOf } from '../../machine/topology.ts'
 import { appliedOf } from '../history/applied.ts'
@@ -11,6 +10,7 @@ import { eventsOf } from '../history/kinds.ts'
 import { toldBy } from '../history/told-by.ts'
 import type { View } from '../history/view.ts'
 import { requestFailed } from '../request-failed.ts'
+import { isAcceptable } from '../rules/acceptable.ts'
 import type { Violation } from '../verdict.ts'
 import { timelinesOf } from './by-subject.ts'
 import { registryDuring, sharesId } from './registry-history.ts'
@@ -84,14 +84,7 @@ function isInOrder({ expected }: View, step: number, during: readonly Snapshot[]
   if (wanted === undefined) return expected.lists.has(step) || (set !== undefined && (set.value ?? '').isWellFormed())
   const isThere = ({ jobs }: Snapshot): boolean => {
     const unit = jobs.get(wanted.unit)?.unit
-    return unit !== undefined && isPlain(unit)
+    return unit !== undefined && isAcceptable(unit, wanted.state)
   }
   return !expected.files.has(step) && during.length > 0 && during.every(isThere)
-}
-
-/** A unit, or an instance of one, that asks for one thing at most. */
-export function isPlain({ name, options, requirements }: Unit): boolean {
-  const { machineId, peers, conflicts, replaces, global } = requirements
-  const asked = [machineId !== undefined, peers.length > 0, conflicts.length > 0, replaces.length > 0, global]
-  return options.length > 0 && /^[\w:.-]+(?:@[\w:.-]+)?\.service$/.test(name) && asked.filter(Boolean).length <= 1
 }

@@ -65,6 +65,8 @@ describe('units-accepted', () => {
     ['an instance', {}],
     ['a unit', { unit: 'db.service' }],
     ['one that asks for something', { file: service('Global=true') }],
+    ['a sidekick', { file: service('MachineOf=web@%i.service', 'Conflicts=db@*.service') }],
+    ['a timer', { unit: 'db.timer' }],
   ])('is violated by a machine that refuses %s', (_, request) =>
     breaks(
       asked(request),
@@ -82,6 +84,11 @@ describe('units-accepted', () => {
 
   test.each<[string, string, Way]>([
     ['a start', '500', {}],
+    [
+      'the destruction of a template',
+      '400',
+      { step: { ...DESTROY, unit: 'db@.service' }, before: having('db@.service') },
+    ],
     ['a destruction', '502', { step: DESTROY }],
     ['a list', '500', { step: LIST }],
     ['a list', '404', { step: LIST }],

@@ -4,12 +4,10 @@ import { eventsOf } from '../history/kinds.ts'
 import type { View } from '../history/view.ts'
 import { both, each, type Invariant } from '../invariant.ts'
 import { requestFailed } from '../request-failed.ts'
-import { isPlain, REFUSED, requestsWhile, unexcused } from './api-requests.ts'
+import { isAcceptable } from '../rules/acceptable.ts'
+import { REFUSED, requestsWhile, unexcused } from './api-requests.ts'
 
-/**
- * Source: coreos/fleet #1118, #1136 (instances that could not be made or started, though their templates were there). What may be
- * refused is judged on files that are plain: fleet takes some options only one by one, and a template only where it is not to run.
- */
+/** Source: coreos/fleet #1118, #1136 (instances that could not be made or started, though their templates were there). */
 export const unitsAccepted: Invariant = {
   id: 'units-accepted',
   promise:
@@ -34,5 +32,5 @@ export const unitsAccepted: Invariant = {
 const filesBrought = (view: View): readonly EventOf<'operator.answered'>[] =>
   eventsOf(view, 'operator.answered').filter(({ step }) => {
     const unit = view.expected.files.get(step)?.read()
-    return unit !== undefined && isPlain(unit)
+    return unit !== undefined && isAcceptable(unit, view.expected.states.get(step)?.state)
   })
