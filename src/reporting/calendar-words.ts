@@ -1,6 +1,5 @@
 // What the calendar shows in a run. Where machines have windows, a find may hang on the day alone.
 
-import { phaseAt } from '../history/phase-at.ts'
 import { hasHours, localTime, startOf, zoneOf } from '../machine/window.ts'
 import type { RunResult } from './result.ts'
 
@@ -19,7 +18,7 @@ export function calendarWords(result: RunResult): readonly string[] {
 const LATE_MS = 1_000
 
 function stormWords({ schedule: { stormAt = 0 }, events }: RunResult): string {
-  const began = phaseAt(events, 'storm')
+  const began = events.find((event) => event.kind === 'phase' && event.phase === 'storm')?.at
   if (stormAt === 0 || began === undefined) return ''
   const due = ` Its steps count from ${seconds(began)} later`
   if (began - stormAt < LATE_MS) return `${due}.`
