@@ -41,12 +41,12 @@ const verdicts = (lines: readonly string[]) =>
 
 test('of usual units the judge owes just those that fleet takes', () =>
   fc.assert(
-    fc.property(verdicts(PLAIN), ({ isOwed, isTaken }) => void expect(isOwed).toBe(isTaken)),
+    fc.property(verdicts(PLAIN), ({ isOwed, isTaken }) => expect(isOwed).toBe(isTaken)),
     { numRuns: 2_000 },
   ))
 
 test('and of odd ones none that it refuses', () =>
   fc.assert(
-    fc.property(verdicts([...PLAIN, ...ODD]), ({ isOwed, isTaken }) => void expect(isOwed && !isTaken).toBe(false)),
+    fc.property(verdicts([...PLAIN, ...ODD]), ({ isOwed, isTaken }) => expect(isOwed && !isTaken).toBe(false)),
     { numRuns: 2_000 },
   ))
