@@ -7,6 +7,8 @@ export interface PlainConf {
   /** Of the reboot lock. */
   readonly group?: string | undefined
   readonly window?: PlainWindow | undefined
+  /** Why nobody can go by its window, as half a sentence. Absent: nothing is plainly wrong. */
+  readonly flaw?: string | undefined
 }
 
 interface PlainWindow {
@@ -60,5 +62,13 @@ export function plainConf(text: string): PlainConf | undefined {
     strategy: said.get('REBOOT_STRATEGY'),
     group: said.get('LOCKSMITHD_GROUP'),
     window: start === undefined || length === undefined ? undefined : { start, length, zone },
+    flaw: flawOf(start, length),
   }
+}
+
+function flawOf(start: string | undefined, length: string | undefined): string | undefined {
+  if (start === undefined) return length === undefined ? undefined : 'has no start'
+  if (length === undefined) return 'has no length'
+  const [, hour, minute] = /^(\d\d?):(\d\d)$/.exec(start) ?? []
+  return Number(hour) > 23 || Number(minute) > 59 ? `starts at ${start}` : undefined
 }

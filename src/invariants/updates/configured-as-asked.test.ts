@@ -51,6 +51,16 @@ describe('a machine goes by the file that it was given last', () => {
     expect(about(desk.then(checks('beta', 60_000)).judged(), ID)).toEqual({ kind: 'holds', judged: 1 })
   })
 
+  test.each([
+    ['START=4:00', 'has no length'],
+    ['LENGTH=1h', 'has no start'],
+    ['START=25:00\nREBOOT_WINDOW_LENGTH=1h', 'starts at 25:00'],
+  ])('a window of %j is to be refused', (lines, flaw) => {
+    const step = given(`REBOOT_WINDOW_${lines}\n`)
+    expect(says(new Desk().ask(step, 'ok', goesBy()).judged(), ID)).toContain(`${flaw}, and has not refused it.`)
+    expect(violatedBy(new Desk().ask(step, 'fail', goesBy({ strategy: 'off' })).judged())).toEqual([])
+  })
+
   test.each([{ start: 'Fri 4:00' }, { start: '4:00' }, { start: 'Thu 4:01' }, { zone: undefined }, { zone: 'UTC' }])(
     'a window with %j is another one',
     (wrong) => {

@@ -105,6 +105,7 @@ function differenceFrom(
 ): string | undefined {
   const spec = machineOf(view.topology, machine)
   if (spec === undefined) return undefined
+  if (conf.flaw !== undefined) return `a file whose reboot window ${conf.flaw}, and has not refused it`
   const [follows, reboots] = [
     conf.channel === undefined ? (spec.channel ?? null) : conf.channel,
     conf.strategy ?? spec.strategy,
