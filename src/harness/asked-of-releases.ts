@@ -2,19 +2,11 @@
 // was done, and whether it gives a reason to refuse it. The judge's own reading, not the update server's.
 
 import type { AskedOfReleases } from '../invariants/history/expected.ts'
-import { groupAsked } from '../invariants/updates/releases.ts'
+import { CHANNEL_ORDER, channelOf, groupAsked, groupOf, mayOffer, packageOf } from '../invariants/rules/catalogue.ts'
+import { newer } from '../invariants/updates/releases.ts'
 import type { Step } from '../schedule/schedule.ts'
-import {
-  type Catalogue,
-  channelOf,
-  CHANNEL_ORDER,
-  groupOf,
-  isOfferable,
-  packageOf,
-  strictGroupOf,
-} from '../updates/rollout/catalogue.ts'
+import type { Catalogue } from '../updates/rollout/catalogue.ts'
 import type { Policy } from '../updates/rollout/policy.ts'
-import { compareVersions, isNewer } from '../updates/version.ts'
 
 /**
  * Undefined: the step is not about releases.
@@ -30,14 +22,14 @@ export function askedOfReleases(step: Step, steps: readonly Step[]): AskedOfRele
         isInOrder: (catalogue) =>
           CHANNEL_ORDER.indexOf(channel) <= 0 &&
           isTakenBy(catalogue, version, channel, behaviour !== 'unsigned') &&
-          catalogue.packages.every((each) => isNewer(version, each.version)),
+          catalogue.packages.every((each) => newer(version, each.version)),
         isInOrderByOurRules(catalogue) {
           const release = packageOf(catalogue, version)
           const isSameBuild = (other: Step): boolean =>
             other.do !== 'publish' || other.version !== version || other.behaviour === behaviour
           const fits = release
-            ? isOfferable(release, channel) && steps.every(isSameBuild)
-            : catalogue.packages.every((each) => compareVersions(version, each.version) !== 0)
+            ? mayOffer(release, channel) && steps.every(isSameBuild)
+            : catalogue.packages.every((each) => newer(version, each.version) || newer(each.version, version))
           return (
             fits &&
             CHANNEL_ORDER.indexOf(channel) <= 0 &&
@@ -138,21 +130,22 @@ const pointsAt = (catalogue: Catalogue, channel: string, version: string): boole
 /** It has stood on the channel before, where there is one, and every floor below it on this one. */
 function mayPromote(catalogue: Catalogue, version: string, channel: string): boolean {
   const [release, before] = [packageOf(catalogue, version), CHANNEL_ORDER[CHANNEL_ORDER.indexOf(channel) - 1]]
-  const floors = catalogue.packages.filter((each) => each.floor !== undefined && isNewer(version, each.version))
+  const floors = catalogue.packages.filter((each) => each.floor !== undefined && newer(version, each.version))
   return (
     release !== undefined &&
-    isOfferable(release, channel) &&
+    mayOffer(release, channel) &&
     isTakenBy(catalogue, version, channel, release.signature !== undefined) &&
     (before === undefined || hasStood(catalogue, version, before)) &&
-    floors.every((floor) => !isOfferable(floor, channel) || hasStood(catalogue, floor.version, channel))
+    floors.every((floor) => !mayOffer(floor, channel) || hasStood(catalogue, floor.version, channel))
   )
 }
 
 /** The channel is there, points at nothing newer, and requires no signature that the release lacks. */
 function isTakenBy(catalogue: Catalogue, version: string, channel: string, isSigned: boolean): boolean {
   const target = channelOf(catalogue, channel)
-  if (target === undefined || (!isSigned && strictGroupOf(catalogue, channel) !== undefined)) return false
-  return target.version === null || isNewer(version, target.version)
+  const isStrict = catalogue.groups.some((each) => each.channel === channel && each.policy.requireSignature === true)
+  if (target === undefined || (isStrict && !isSigned)) return false
+  return target.version === null || newer(version, target.version)
 }
 
 /** A group whose updates were enabled may be stopped by what its machines go through. */

@@ -1,6 +1,7 @@
 import { held, type Invariant, undecided } from './invariant.ts'
 import { eventsAmong, eventsOf } from './history/kinds.ts'
-import { cataloguesOf, groupAsked } from './updates/releases.ts'
+import { groupAsked } from './rules/catalogue.ts'
+import { cataloguesOf } from './updates/releases.ts'
 import { shutWindows } from './locks/shut-windows.ts'
 import type { View } from './history/view.ts'
 import { waitsOf } from './waits.ts'

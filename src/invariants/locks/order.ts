@@ -7,8 +7,9 @@ import { inForce } from '../history/configurations.ts'
 import { goneIn } from '../history/gone.ts'
 import { traceOf } from '../history/traces.ts'
 import type { View } from '../history/view.ts'
+import { groupAsked } from '../rules/catalogue.ts'
 import { instancesOf } from '../updates/instances.ts'
-import { cataloguesOf, groupAsked, newer } from '../updates/releases.ts'
+import { cataloguesOf, newer } from '../updates/releases.ts'
 
 /** The release that was installed on the machine at that time and waited for its reboot; undefined: none. */
 export function pendingRelease(view: View, machine: MachineId, at: number): string | undefined {

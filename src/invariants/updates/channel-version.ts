@@ -1,11 +1,11 @@
-import { channelOf, groupOf, packageOf } from '../../updates/rollout/catalogue.ts'
 import { machineOf } from '../../machine/topology.ts'
 import { type Boot, everyBootOf, runs } from '../history/boots.ts'
 import { configurationsOf } from '../history/configurations.ts'
+import { channelOf, groupOf, mayOffer, packageOf } from '../rules/catalogue.ts'
 import { type Grant, grantsOf } from './instances.ts'
 import { type Invariant, each, violated } from '../invariant.ts'
 import { clock } from '../history/clock.ts'
-import { catalogueAt, mayOffer } from './releases.ts'
+import { catalogueAt } from './releases.ts'
 import { strayOffer } from './their-offers.ts'
 import type { View } from '../history/view.ts'
 

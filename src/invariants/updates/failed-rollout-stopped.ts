@@ -1,14 +1,14 @@
 import type { EventOf } from '../../history/event.ts'
-import { groupOf } from '../../updates/rollout/catalogue.ts'
 import type { Instance } from '../../updates/rollout/instance.ts'
 import { clock } from '../history/clock.ts'
 import { heardBy } from '../history/clock-slack.ts'
 import { eventsOf } from '../history/kinds.ts'
 import type { View } from '../history/view.ts'
 import { both, each, type Invariant } from '../invariant.ts'
+import { groupAsked, groupOf } from '../rules/catalogue.ts'
 import type { Violation } from '../verdict.ts'
 import { type InstanceVersion, instancesOf } from './instances.ts'
-import { catalogueAt, cataloguesOf, type CatalogueVersion, groupAsked } from './releases.ts'
+import { catalogueAt, cataloguesOf, type CatalogueVersion } from './releases.ts'
 import { isFailure, othersTried } from './tries.ts'
 
 interface Failure {

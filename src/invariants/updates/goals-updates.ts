@@ -1,8 +1,9 @@
 // The goals of updates. Each is a pure function of a history.
 
 import type { Event, EventOf, MachineId } from '../../history/event.ts'
-import { type Catalogue, CHANNEL_ORDER, channelOf, packageOf } from '../../updates/rollout/catalogue.ts'
+import type { Catalogue } from '../../updates/rollout/catalogue.ts'
 import { configurationsOf } from '../history/configurations.ts'
+import { CHANNEL_ORDER, channelOf, packageOf } from '../rules/catalogue.ts'
 import { beginsUpdate } from './begins-update.ts'
 import { failuresOf } from './failures.ts'
 import { untriedUntil } from './fallbacks-honest.ts'

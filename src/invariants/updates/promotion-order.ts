@@ -1,7 +1,8 @@
-import { type Catalogue, channelOf, CHANNEL_ORDER } from '../../updates/rollout/catalogue.ts'
+import type { Catalogue } from '../../updates/rollout/catalogue.ts'
 import { held, type Invariant, violated } from '../invariant.ts'
 import { clock } from '../history/clock.ts'
-import { cataloguesOf, mayOffer, newer } from './releases.ts'
+import { CHANNEL_ORDER, channelOf, mayOffer } from '../rules/catalogue.ts'
+import { cataloguesOf, newer } from './releases.ts'
 
 /**
  * Exception: a release that was ever blacklisted for a channel. That channel fell back to an older one; the next channel may

@@ -1,11 +1,12 @@
 // Which release a machine should be running or on its way to, at the end of a history.
 
 import { startOf } from '../../machine/window.ts'
-import { type Catalogue, channelOf, type Group, groupOf, packageOf } from '../../updates/rollout/catalogue.ts'
+import type { Catalogue, Group } from '../../updates/rollout/catalogue.ts'
+import { channelOf, groupOf, mayOffer, packageOf } from '../rules/catalogue.ts'
 import { isAtOffice } from '../rules/hours.ts'
 import { instancesOf } from './instances.ts'
 import { memoised } from '../history/memo.ts'
-import { cataloguesOf, mayOffer, newer } from './releases.ts'
+import { cataloguesOf, newer } from './releases.ts'
 import type { View } from '../history/view.ts'
 
 /** A group whose channel points at a release that its policy lets out. */

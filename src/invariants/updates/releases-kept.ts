@@ -1,11 +1,12 @@
 import type { EventOf } from '../../history/event.ts'
-import { type Catalogue, channelOf, groupOf, packageOf } from '../../updates/rollout/catalogue.ts'
+import type { Catalogue } from '../../updates/rollout/catalogue.ts'
 import { clock } from '../history/clock.ts'
 import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
 import type { View } from '../history/view.ts'
 import { both, type Counted, each, held, type Invariant, violated } from '../invariant.ts'
+import { channelOf, groupOf, mayOffer, packageOf } from '../rules/catalogue.ts'
 import { type OperatorsRequest, requestsOf } from './operators-requests.ts'
-import { type CatalogueVersion, cataloguesOf, mayOffer, newer } from './releases.ts'
+import { type CatalogueVersion, cataloguesOf, newer } from './releases.ts'
 
 interface Kept {
   readonly request: OperatorsRequest

@@ -3,20 +3,14 @@
 
 import compare from 'semver/functions/compare.js'
 import parse from 'semver/functions/parse.js'
-import {
-  type Catalogue,
-  FRESH,
-  type Group,
-  groupOf,
-  groupWithId,
-  type Package,
-} from '../../updates/rollout/catalogue.ts'
+import type { Catalogue } from '../../updates/rollout/catalogue.ts'
 import { CatalogueCorrupt, decodeCatalogue } from '../../updates/rollout/catalogue-codec.ts'
 import { CATALOGUE_KEY } from '../../updates/server/keys.ts'
 import type { EventOf } from '../../history/event.ts'
 import { eventsOf } from '../history/kinds.ts'
 import { memoised } from '../history/memo.ts'
 import type { View, Write } from '../history/view.ts'
+import { FRESH } from '../rules/catalogue.ts'
 
 export interface CatalogueVersion {
   readonly revision: number
@@ -56,14 +50,6 @@ function readable(document: string): Catalogue | undefined {
 /** The catalogue as of a revision. */
 export const catalogueAt = (view: View, revision: number): Catalogue | undefined =>
   (cataloguesOf(view).findLast((version) => version.revision <= revision) ?? NOTHING_YET).catalogue
-
-/** The group that a machine means: it may name it by its track or by its id. */
-export const groupAsked = (catalogue: Catalogue, track: string): Group | undefined =>
-  groupOf(catalogue, track) ?? groupWithId(catalogue, track)
-
-/** Whether the channel may hand the release out at all, as the judge reads the catalogue. */
-export const mayOffer = ({ withdrawn, blacklistedChannels }: Package, channel: string): boolean =>
-  withdrawn !== true && blacklistedChannels?.includes(channel) !== true
 
 /** Whether `a` is newer; false where one of them is no semantic version, as then nobody can say. */
 export function newer(a: string, b: string): boolean {

@@ -1,7 +1,7 @@
 import type { MachineId } from '../../history/event.ts'
 import { startOf } from '../../machine/window.ts'
-import { channelOf, groupOf } from '../../updates/rollout/catalogue.ts'
 import type { Instance } from '../../updates/rollout/instance.ts'
+import { channelOf, groupOf } from '../rules/catalogue.ts'
 import { isAtOffice } from '../rules/hours.ts'
 import { type Policy, UNLIMITED } from '../../updates/rollout/policy.ts'
 import { type InstanceVersion, instancesOf, isGrant } from './instances.ts'

@@ -1,6 +1,7 @@
-import { type Catalogue, channelOf, type Group, packageOf } from '../../updates/rollout/catalogue.ts'
+import type { Catalogue, Group } from '../../updates/rollout/catalogue.ts'
 import { clock } from '../history/clock.ts'
 import { each, type Invariant } from '../invariant.ts'
+import { channelOf, packageOf } from '../rules/catalogue.ts'
 import { cataloguesOf } from './releases.ts'
 
 /**

@@ -2,12 +2,12 @@
 // another name, so the offer itself is judged. A part of channel-version.ts.
 
 import { machineOf } from '../../machine/topology.ts'
-import { channelOf } from '../../updates/rollout/catalogue.ts'
 import { clock } from '../history/clock.ts'
 import { eventsOf } from '../history/kinds.ts'
 import type { View } from '../history/view.ts'
+import { channelOf, groupAsked } from '../rules/catalogue.ts'
 import type { Violation } from '../verdict.ts'
-import { cataloguesOf, groupAsked } from './releases.ts'
+import { cataloguesOf } from './releases.ts'
 
 /** The first such offer. */
 export function strayOffer(view: View): Violation | undefined {

@@ -3,13 +3,13 @@
 
 import type { EventOf } from '../../history/event.ts'
 import { startOf } from '../../machine/window.ts'
-import { channelOf, groupOf } from '../../updates/rollout/catalogue.ts'
 import type { Policy } from '../../updates/rollout/policy.ts'
 import { clock } from '../history/clock.ts'
 import { heardBy } from '../history/clock-slack.ts'
 import { eventsAmong, eventsOf } from '../history/kinds.ts'
 import type { View } from '../history/view.ts'
 import { type Counted, each } from '../invariant.ts'
+import { channelOf, groupOf } from '../rules/catalogue.ts'
 import { isAtOffice } from '../rules/hours.ts'
 import { catalogueAt } from './releases.ts'
 
