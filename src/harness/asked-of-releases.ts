@@ -4,6 +4,7 @@
 import type { AskedOfReleases } from '../invariants/history/expected.ts'
 import { CHANNEL_ORDER, channelOf, groupAsked, groupOf, mayOffer, packageOf } from '../invariants/rules/catalogue.ts'
 import { newer } from '../invariants/updates/releases.ts'
+import { SUBJECT } from '../invariants/updates/unasked-changes.ts'
 import type { Step } from '../schedule/schedule.ts'
 import type { Catalogue } from '../updates/rollout/catalogue.ts'
 import type { Policy } from '../updates/rollout/policy.ts'
@@ -17,7 +18,7 @@ export function askedOfReleases(step: Step, steps: readonly Step[]): AskedOfRele
     case 'publish': {
       const { version, channel, behaviour } = step
       return {
-        about: [`${version} on ${channel}`],
+        about: [SUBJECT.offer(version, channel)],
         isDone: (catalogue) => hasStood(catalogue, version, channel),
         isInOrder: (catalogue) =>
           CHANNEL_ORDER.indexOf(channel) <= 0 &&
@@ -41,7 +42,7 @@ export function askedOfReleases(step: Step, steps: readonly Step[]): AskedOfRele
     case 'promote': {
       const { version, channel } = step
       return {
-        about: [`${version} on ${channel}`],
+        about: [SUBJECT.offer(version, channel)],
         isDone: (catalogue) => hasStood(catalogue, version, channel),
         isInOrder: (catalogue) =>
           CHANNEL_ORDER.indexOf(channel) > 0 &&
@@ -54,7 +55,7 @@ export function askedOfReleases(step: Step, steps: readonly Step[]): AskedOfRele
     case 'withdraw': {
       const { version } = step
       return {
-        about: [`${version} withdrawn`],
+        about: [SUBJECT.withdrawal(version)],
         isDone: (catalogue) => packageOf(catalogue, version)?.withdrawn === true,
         isInOrder: (catalogue) => packageOf(catalogue, version) !== undefined,
       }
@@ -62,7 +63,7 @@ export function askedOfReleases(step: Step, steps: readonly Step[]): AskedOfRele
     case 'blacklist': {
       const { version, channels } = step
       return {
-        about: [`${version} barred`],
+        about: [SUBJECT.blacklist(version)],
         isDone: (catalogue) => isSameSet(packageOf(catalogue, version)?.blacklistedChannels ?? [], channels),
         isInOrder: mayBeRefused,
         isInOrderByOurRules(catalogue) {
@@ -76,7 +77,7 @@ export function askedOfReleases(step: Step, steps: readonly Step[]): AskedOfRele
     case 'mark-floor': {
       const { version } = step
       return {
-        about: [`${version} as a floor`],
+        about: [SUBJECT.floor(version)],
         isDone(catalogue) {
           const release = packageOf(catalogue, version)
           return release?.floor !== undefined || release?.withdrawn === true // nobody can pass through that
@@ -84,7 +85,7 @@ export function askedOfReleases(step: Step, steps: readonly Step[]): AskedOfRele
         isInOrder: mayBeRefused,
         isInOrderByOurRules(catalogue) {
           const release = packageOf(catalogue, version)
-          if (release === undefined || release.withdrawn || step.reason.trim() === '') return false
+          if (release === undefined || release.withdrawn || !isReadable(step.reason)) return false
           return !release.blacklistedChannels?.some((channel) => hasStood(catalogue, version, channel))
         },
       }
@@ -92,7 +93,7 @@ export function askedOfReleases(step: Step, steps: readonly Step[]): AskedOfRele
     case 'set-policy': {
       const { track, policy } = step
       return {
-        about: Object.keys(policy).map((field) => `${field} of ${track}`),
+        about: Object.keys(policy).map((field) => SUBJECT.policy(field, track)),
         isDone: (catalogue) => isInForce(policy, groupAsked(catalogue, track)?.policy),
         // office hours may lack their time zone, and not every update server can require signatures
         isInOrder: (catalogue) =>
@@ -105,7 +106,7 @@ export function askedOfReleases(step: Step, steps: readonly Step[]): AskedOfRele
     case 'add-channel': {
       const { channel } = step
       return {
-        about: [`the channel ${channel}`],
+        about: [SUBJECT.channel(channel)],
         isDone: (catalogue) => channelOf(catalogue, channel) !== undefined && groupOf(catalogue, channel) !== undefined,
         isInOrder: (catalogue) => groupAsked(catalogue, channel) === undefined,
       }
@@ -117,6 +118,9 @@ export function askedOfReleases(step: Step, steps: readonly Step[]): AskedOfRele
 
 /** Not every update server knows of blacklists and floors. */
 const mayBeRefused = (): boolean => false
+
+/** A reason is sent to machines, in XML. */
+const isReadable = (text: string): boolean => text.trim() !== '' && !/\p{C}/u.test(text)
 
 const isSameSet = (some: readonly string[], others: readonly string[]): boolean =>
   some.every((each) => others.includes(each)) && others.every((each) => some.includes(each))

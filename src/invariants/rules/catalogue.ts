@@ -34,6 +34,12 @@ export function groupAsked(catalogue: Catalogue, asked: string): Group | undefin
   )
 }
 
+/** One name for all that a group can be called. */
+export function plainTrack(asked: string): string {
+  const id = uuidIn(asked)
+  return id === undefined ? asked : (DELIVERED_GROUPS.get(id) ?? id)
+}
+
 /** Whether the channel may hand the release out at all. */
 export const mayOffer = ({ withdrawn, blacklistedChannels }: Package, channel: string): boolean =>
   withdrawn !== true && blacklistedChannels?.includes(channel) !== true

@@ -3,6 +3,7 @@
 import { describe, expect, test } from '@jest/globals'
 import { violatedBy } from '../../harness/judge.ts'
 import type { Step } from '../../schedule/schedule.ts'
+import type { Catalogue } from '../../updates/rollout/catalogue.ts'
 import { Desk } from './desk-fixture.ts'
 import { breaks, says, Story } from './update-story-fixture.ts'
 
@@ -31,6 +32,13 @@ describe('requests that are done, and stay so', () => {
 test('a policy is that of its group also where the request names that by its id', () => {
   const byId: Step = { ...LIMIT, track: '5b810680-e36a-4879-b98a-4f989e80b899' }
   const desk = published().ask(byId, 'ok', (story) => story.policy({ maxUpdatesPerPeriod: 1 }))
+  expect(violatedBy(desk.judged())).toEqual([])
+})
+
+test('and what was set by its name may be set otherwise by its id', () => {
+  const byId: Step = { ...LIMIT, track: '{5B810680-e36a-4879-b98a-4f989e80b899}', policy: { maxUpdatesPerPeriod: 9 } }
+  const desk = published().ask(LIMIT, 'ok', (story) => story.policy({ maxUpdatesPerPeriod: 1 }))
+  desk.ask(byId, 'ok', (story) => story.policy({ maxUpdatesPerPeriod: 9 }))
   expect(violatedBy(desk.judged())).toEqual([])
 })
 
@@ -103,6 +111,30 @@ describe('releases-kept', () => {
     expect(violatedBy(published().ask(step, 'ok', done).judged())).toEqual([])
   })
 
+  test.each<[string, (all: Catalogue) => Partial<Catalogue>]>([
+    ['2.0.0 on stable', ({ channels }) => ({ channels: channels.map(({ name }) => ({ ...channels[0]!, name })) })],
+    ['2.0.0 as a floor', ({ packages }) => ({ packages: [{ ...packages[0]!, floor: 'why' }] })],
+    [
+      'the blacklist of 2.0.0',
+      ({ packages }) => ({ packages: [{ ...packages[0]!, blacklistedChannels: ['stable'] }] }),
+    ],
+    [
+      'the machines of beta follow alpha',
+      ({ groups }) => ({ groups: groups.map((one) => ({ ...one, channel: 'alpha' })) }),
+    ],
+    [
+      'periodMs of alpha',
+      ({ groups }) => ({ groups: groups.map((one) => ({ ...one, policy: { ...one.policy, periodMs: 7 } })) }),
+    ],
+  ])('is violated by a promotion to beta that brings with it: %s', (subject, more) => {
+    const { catalogue } = new Story().publish('2.0.0').promote('2.0.0', 'beta')
+    const changed = { ...catalogue, ...more(catalogue) }
+    const together = published().ask(PROMOTE, 'ok', (story) => story.offer(changed))
+    expect(says(together.judged(), 'releases-kept')).toContain(`that nobody had asked for: ${subject}.`)
+    const byAnother = published().ask(PROMOTE, 'ok', (story) => story.offer(catalogue).offer(changed))
+    expect(violatedBy(byAnother.judged())).toEqual([])
+  })
+
   test('is violated by a policy that somebody else overwrote', () => {
     const limited = published().ask(LIMIT, 'ok', (story) => story.policy({ maxUpdatesPerPeriod: 1 }))
     const judgement = limited.then((story) => story.policy({ maxUpdatesPerPeriod: 9 })).judged()
@@ -150,6 +182,18 @@ describe('releases-accepted', () => {
     expect(violatedBy(published().ask(step, 'refused').judged())).toEqual(['releases-accepted'])
     const theirs = published().then((story) => story.say('updates', { kind: 'updates.on-trial', program: 'mine' }))
     expect(violatedBy(theirs.ask(step, 'refused').judged())).not.toContain('releases-accepted')
+  })
+
+  test('what others change meanwhile is an excuse only if it stands in the way', () => {
+    const refusedDuring = (other: (story: Story) => void) =>
+      violatedBy(published().ask(PROMOTE, 'refused', other).judged())
+    expect(refusedDuring((story) => story.publish('2.1.0'))).toEqual(['releases-accepted'])
+    expect(refusedDuring((story) => story.withdraw('2.0.0'))).toEqual([])
+  })
+
+  test.each([' ', '\u0000', '\uD800'])('a floor with the reason %j may be refused', (reason) => {
+    const floor: Step = { when: { at: 0 }, do: 'mark-floor', version: '2.0.0', reason }
+    expect(violatedBy(published().ask(floor, 'refused').judged())).toEqual([])
   })
 
   test('says nothing of one that is out of order, or that a fault may have disturbed', () => {

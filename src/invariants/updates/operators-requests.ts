@@ -1,6 +1,7 @@
 // What operators asked of the catalogue of releases, and what came of it.
 
 import type { EventOf } from '../../history/event.ts'
+import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
 import { eventsAmong } from '../history/kinds.ts'
 import { memoised } from '../history/memo.ts'
 import type { AskedOfReleases } from '../history/expected.ts'
@@ -27,3 +28,7 @@ export const requestsOf = memoised((view): readonly OperatorsRequest[] => {
   }
   return [...requests.values()]
 })
+
+/** A request that was done is over with its answer. Of any other a write may still be on its way. */
+export const mayMakeAt = ({ applied, answered }: OperatorsRequest, at: number): boolean =>
+  applied.at <= at + CLOCK_SLACK_MS && (answered?.outcome !== 'ok' || at <= answered.at + CLOCK_SLACK_MS)

@@ -8,7 +8,7 @@ import { requestsOf } from './operators-requests.ts'
 import { cataloguesOf } from './releases.ts'
 
 /**
- * Judged where nobody else changed the catalogue meanwhile, so that it is plain what the server went by. Source: npm/npm #4273 (a
+ * Judged where it is plain which catalogue the server went by, or where that makes no difference. Source: npm/npm #4273 (a
  * new version was refused because it was there already, which it was not), OctopusDeploy/Issues #7936.
  */
 export const releasesAccepted: Invariant = {
@@ -31,11 +31,15 @@ function* dueOf(view: View): Generator<EventOf<'operator.answered'>> {
     if (answered === undefined) continue
     const [from, until] = [applied.at - CLOCK_SLACK_MS, answered.at + CLOCK_SLACK_MS]
     const versions = cataloguesOf(view)
-    const meanwhile = versions.filter(({ event }) => event && event.at >= from && event.at <= until).length
-    if (meanwhile > (answered.outcome === 'fail' ? 0 : 1)) continue
-    const catalogue = versions.findLast(({ event }) => (event?.at ?? 0) < from || event === undefined)?.catalogue
+    const meanwhile = versions.filter(({ event }) => event && event.at >= from && event.at <= until)
+    const before = versions.findLast(({ event }) => (event?.at ?? 0) < from || event === undefined)
     const isInOrder = (isOurs && asked.isInOrderByOurRules) || asked.isInOrder
-    if (!catalogue || !isInOrder(catalogue)) continue
+    if (!before?.catalogue || !isInOrder(before.catalogue)) continue
+    const isAlone = meanwhile.length <= (answered.outcome === 'fail' ? 0 : 1)
+    // a lost race leaves a request open: it is no reason to say no
+    const isRefusedAnyway =
+      isOurs && answered.refused === true && meanwhile.every(({ catalogue }) => catalogue && isInOrder(catalogue))
+    if (!isAlone && !isRefusedAnyway) continue
     if (answered.refused === true || isCalm(view, applied.at, answered.at)) yield answered
   }
 }

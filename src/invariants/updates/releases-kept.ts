@@ -5,8 +5,9 @@ import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
 import type { View } from '../history/view.ts'
 import { both, type Counted, each, held, type Invariant, violated } from '../invariant.ts'
 import { channelOf, groupOf, mayOffer, packageOf } from '../rules/catalogue.ts'
-import { type OperatorsRequest, requestsOf } from './operators-requests.ts'
+import { mayMakeAt, type OperatorsRequest, requestsOf } from './operators-requests.ts'
 import { type CatalogueVersion, cataloguesOf, newer } from './releases.ts'
+import { nothingUnasked } from './unasked-changes.ts'
 
 interface Kept {
   readonly request: OperatorsRequest
@@ -26,10 +27,7 @@ export const releasesKept: Invariant = {
   nature: 'safety',
   cases: 'request',
   judge: (view) =>
-    both(
-      both(asAsked(view), () => refusedLeft(view)),
-      () => othersLeft(view),
-    ),
+    [refusedLeft, othersLeft, nothingUnasked].reduce((before, part) => both(before, () => part(view)), asAsked(view)),
 }
 
 const asAsked = (view: View): Counted =>
@@ -68,10 +66,6 @@ function refusedLeft(view: View): Counted {
 /** A server does that by itself, too. */
 const stopsUpdates = (before: Catalogue, after: Catalogue): boolean =>
   before.groups.some(({ track, policy }) => policy.updatesEnabled && !groupOf(after, track)?.policy.updatesEnabled)
-
-/** A request that was done is over with its answer. Of any other a write may still be on its way. */
-const mayMakeAt = ({ applied, answered }: OperatorsRequest, at: number): boolean =>
-  applied.at <= at + CLOCK_SLACK_MS && (answered?.outcome !== 'ok' || at <= answered.at + CLOCK_SLACK_MS)
 
 /**
  * A channel comes to no release that it may not offer. And whoever withdraws one has not withdrawn those before it: the channel goes back
