@@ -196,6 +196,11 @@ describe('releases-accepted', () => {
     expect(violatedBy(published().ask(floor, 'refused').judged())).toEqual([])
   })
 
+  test('a release that was published by hand may have other bytes than a step builds', () => {
+    const byHand = new Desk().then((story) => story.publish('2.0.0').wait(1_000))
+    expect(violatedBy(byHand.ask(PUBLISH, 'refused').ask(PUBLISH, 'refused').judged())).toEqual([])
+  })
+
   test('says nothing of one that is out of order, or that a fault may have disturbed', () => {
     expect(violatedBy(new Desk().ask(PROMOTE, 'fail').judged())).toEqual([])
     const without = published().then((story) => story.say('store', { kind: 'store.quorum', has: false }))

@@ -4,7 +4,7 @@ import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
 import type { View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
 import { requestFailed } from '../request-failed.ts'
-import { requestsOf } from './operators-requests.ts'
+import { mayMakeAt, requestsOf } from './operators-requests.ts'
 import { cataloguesOf } from './releases.ts'
 
 /**
@@ -27,13 +27,14 @@ export const releasesAccepted: Invariant = {
 /** The answers to requests that were in order, and that nothing disturbed. A server that cannot tell has no reason to refuse. */
 function* dueOf(view: View): Generator<EventOf<'operator.answered'>> {
   const isOurs = !view.byKind.has('updates.on-trial')
+  const owesMore = isOurs && !hasReleaseByHand(view)
   for (const { asked, applied, answered } of requestsOf(view)) {
     if (answered === undefined) continue
     const [from, until] = [applied.at - CLOCK_SLACK_MS, answered.at + CLOCK_SLACK_MS]
     const versions = cataloguesOf(view)
     const meanwhile = versions.filter(({ event }) => event && event.at >= from && event.at <= until)
     const before = versions.findLast(({ event }) => (event?.at ?? 0) < from || event === undefined)
-    const isInOrder = (isOurs && asked.isInOrderByOurRules) || asked.isInOrder
+    const isInOrder = (owesMore && asked.isInOrderByOurRules) || asked.isInOrder
     if (!before?.catalogue || !isInOrder(before.catalogue)) continue
     const isAlone = meanwhile.length <= (answered.outcome === 'fail' ? 0 : 1)
     // a lost race leaves a request open: it is no reason to say no
@@ -43,3 +44,13 @@ function* dueOf(view: View): Generator<EventOf<'operator.answered'>> {
     if (answered.refused === true || isCalm(view, applied.at, answered.at)) yield answered
   }
 }
+
+/** No step has built it, so a step that publishes the same version brings other bytes. */
+const hasReleaseByHand = (view: View): boolean =>
+  cataloguesOf(view).some(({ catalogue, event }, index, versions) => {
+    const before = versions[index - 1]?.catalogue
+    if (!before || !catalogue || !event || catalogue.packages.length <= before.packages.length) return false
+    return !requestsOf(view).some(
+      (each) => mayMakeAt(each, event.at) && !each.asked.isDone(before) && each.asked.isDone(catalogue),
+    )
+  })
