@@ -4,7 +4,7 @@ import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
 import type { View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
 import { requestFailed } from '../request-failed.ts'
-import { mayMakeAt, requestsOf } from './operators-requests.ts'
+import { catalogueWritesOf, requestsOf } from './operators-requests.ts'
 import { cataloguesOf } from './releases.ts'
 
 /**
@@ -47,10 +47,4 @@ function* dueOf(view: View): Generator<EventOf<'operator.answered'>> {
 
 /** No step has built it, so a step that publishes the same version brings other bytes. */
 const hasReleaseByHand = (view: View): boolean =>
-  cataloguesOf(view).some(({ catalogue, event }, index, versions) => {
-    const before = versions[index - 1]?.catalogue
-    if (!before || !catalogue || !event || catalogue.packages.length <= before.packages.length) return false
-    return !requestsOf(view).some(
-      (each) => mayMakeAt(each, event.at) && !each.asked.isDone(before) && each.asked.isDone(catalogue),
-    )
-  })
+  catalogueWritesOf(view).some(({ before, after, done }) => !done && after.packages.length > before.packages.length)

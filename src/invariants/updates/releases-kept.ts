@@ -5,7 +5,7 @@ import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
 import type { View } from '../history/view.ts'
 import { both, type Counted, each, held, type Invariant, violated } from '../invariant.ts'
 import { channelOf, groupOf, mayOffer, packageOf } from '../rules/catalogue.ts'
-import { mayMakeAt, type OperatorsRequest, requestsOf } from './operators-requests.ts'
+import { catalogueWritesOf, type OperatorsRequest, requestsOf } from './operators-requests.ts'
 import { type CatalogueVersion, cataloguesOf, newer } from './releases.ts'
 import { nothingUnasked } from './unasked-changes.ts'
 
@@ -47,15 +47,10 @@ const asAsked = (view: View): Counted =>
 
 /** Whoever is told that a request was refused does not look again. A write whose answer was lost is no refusal. */
 function refusedLeft(view: View): Counted {
-  const [requests, versions] = [requestsOf(view), cataloguesOf(view)]
   const isRefused = ({ answered }: OperatorsRequest): boolean => answered?.outcome === 'fail'
-  if (!requests.some(isRefused)) return held(0)
-  for (const [index, { catalogue, event }] of versions.entries()) {
-    const before = versions[index - 1]?.catalogue
-    if (!before || !catalogue || !event || stopsUpdates(before, catalogue)) continue
-    const open = requests.filter((request) => mayMakeAt(request, event.at))
-    if (!open.every(isRefused)) continue
-    const { answered } = open.find(({ asked }) => !asked.isDone(before) && asked.isDone(catalogue)) ?? {}
+  for (const { event, before, after, open, done } of catalogueWritesOf(view)) {
+    if (!open.every(isRefused) || stopsUpdates(before, after)) continue
+    const answered = done?.answered
     if (answered === undefined) continue
     const says = `Whoever was to ${answered.does} was told at ${clock(answered.at)} that it is not done, and it was at ${clock(event.at)}.`
     return violated({ says, at: Math.max(answered.at, event.at), events: [event.id, answered.id] })
@@ -72,10 +67,7 @@ const stopsUpdates = (before: Catalogue, after: Catalogue): boolean =>
  * to the newest that it may still offer.
  */
 function othersLeft(view: View): Counted {
-  const versions = cataloguesOf(view)
-  for (const [index, { catalogue, event }] of versions.entries()) {
-    const before = versions[index - 1]?.catalogue
-    if (!before || !catalogue || !event) continue
+  for (const { event, before, after: catalogue } of catalogueWritesOf(view)) {
     for (const { name, version, stood } of catalogue.channels) {
       const was = channelOf(before, name)?.version
       if (was === version) continue

@@ -7,8 +7,7 @@ import { clock } from '../history/clock.ts'
 import type { View } from '../history/view.ts'
 import { type Counted, held, violated } from '../invariant.ts'
 import { channelOf, groupOf, packageOf, plainTrack } from '../rules/catalogue.ts'
-import { mayMakeAt, requestsOf } from './operators-requests.ts'
-import { cataloguesOf } from './releases.ts'
+import { catalogueWritesOf } from './operators-requests.ts'
 
 /** What a request can be about, in words. */
 export const SUBJECT = {
@@ -22,20 +21,15 @@ export const SUBJECT = {
 
 /** Only writes that carry out a step are looked at: the server itself, and programs of one's own, may write too. */
 export function nothingUnasked(view: View): Counted {
-  const versions = cataloguesOf(view)
-  for (const [index, { catalogue, event }] of versions.entries()) {
-    const { catalogue: before, event: earlier } = versions[index - 1] ?? {}
-    if (!before || !catalogue || event?.kind !== 'store.put') continue
-    const open = requestsOf(view).filter((request) => mayMakeAt(request, event.at))
-    const done = open.find(({ asked }) => !asked.isDone(before) && asked.isDone(catalogue))?.applied
-    if (done === undefined) continue
+  for (const { event, isFirst, before, after, open, done } of catalogueWritesOf(view)) {
+    if (event.kind !== 'store.put' || done === undefined) continue
     const named = open.flatMap(({ asked }) => asked.about)
     // a server may begin with policies of its own
-    const changes = [...offersChanged(before, catalogue), ...(earlier ? policiesChanged(before, catalogue) : [])]
+    const changes = [...offersChanged(before, after), ...(isFirst ? [] : policiesChanged(before, after))]
     const unasked = changes.find((subject) => !named.includes(subject))
     if (unasked === undefined) continue
-    const says = `The request to ${done.does} was carried out at ${clock(event.at)} with a change that nobody had asked for: ${unasked}.`
-    return violated({ says, at: event.at, events: [done.id, event.id] })
+    const says = `The request to ${done.applied.does} was carried out at ${clock(event.at)} with a change that nobody had asked for: ${unasked}.`
+    return violated({ says, at: event.at, events: [done.applied.id, event.id] })
   }
   return held(0)
 }
