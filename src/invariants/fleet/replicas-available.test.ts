@@ -100,6 +100,13 @@ describe('replicas-available', () => {
     breaks(story.down(A, 'm0').down(B, 'm0').expire('m0', A, B).off('m0'), 'replicas-available', sentence)
   })
 
+  test('does not say that instances shared a machine on which they ran one after the other', () => {
+    const first = new FleetStory().create(A, APP).run(A, 'm0').acquire('m0')
+    const back = goesDown(first, A, 'm0').place(A, 'm1').back('m0').join('m0').release('m0')
+    const second = back.create(B, APP).run(B, 'm0').wait(50).acquire('m0')
+    breaks(goesDown(second, B, 'm0'), 'replicas-available', /, limit 1\.$/)
+  })
+
   test('holds for instances that share a machine where the lock has a slot for each', () => {
     const both = new FleetStory().create(A, PLAIN).run(A, 'm0').create(B, PLAIN).run(B, 'm0')
     const story = both.setMax(2).acquire('m0').begin('m0')

@@ -76,20 +76,18 @@ const spansBy = <T extends Pick<Serving, 'from' | 'until'>>(
   return new Map([...Map.groupBy(all, keyOf)].map(([key, group]) => [key, spansOf(group)]))
 }
 
-/** What keeps instances apart that went down with one machine. */
+/** What keeps instances apart that went down in one reboot. */
 function adviceFor(view: View, together: readonly Outage[], all: readonly Outage[]): string {
-  const [shared] = [...Map.groupBy(together, ({ reboot }) => reboot.machine)].filter(
-    ([, outages]) => outages.length > 1,
-  )
-  const [first] = shared?.[1] ?? []
+  const [shared] = [...Map.groupBy(together, ({ reboot }) => reboot).values()].filter(({ length }) => length > 1)
+  const [first] = shared ?? []
   if (shared === undefined || first === undefined) return ''
   const { reboot, template } = first
-  const [machine, { length }] = shared
+  const { length } = shared
   // the limit is passed before the last of them is down
   const later = all.filter((other) => other.reboot === reboot && other.template === template).length - length
   const places = placesFor(view, first)
   const lack = places < length + later ? `, but only ${places} can take them` : ''
-  return ` ${length} of them${later > 0 ? ` and ${later} more` : ''} shared ${machine}: Conflicts=${template.replace('@', '@*')} keeps each on a machine of its own${lack}.`
+  return ` ${length} of them${later > 0 ? ` and ${later} more` : ''} shared ${reboot.machine}: Conflicts=${template.replace('@', '@*')} keeps each on a machine of its own${lack}.`
 }
 
 /** How many machines have the metadata that it requires, also among those that are away. */
