@@ -1,5 +1,5 @@
-// The tutorial is followed to the letter, but for three things: the machines are quick, the runs lie in a folder of the test, and
-// the app's image is built on the machines' own, which is on every host that runs this.
+// The tutorial is followed to the letter, but for four things: the machines are quick, the hunt has a seed, the runs lie in a folder
+// of the test, and the app's image is built on the machines' own, which is on every host that runs this.
 // It runs alone: the text names the machine of each unit, and a machine that a busy host makes late loses its units.
 
 import { type ChildProcess, spawn } from 'node:child_process'
@@ -47,6 +47,7 @@ const adapted = (command: string): string =>
   command
     .replaceAll('reports/runs', runs)
     .replace('seatrial up', 'seatrial up --pace quick')
+    .replace('seatrial hunt', 'seatrial hunt --seed 1')
     .replace(/^watch /, '')
     .replaceAll('npx seatrial', `'${process.execPath}' '${main}'`)
 
