@@ -2,16 +2,13 @@
 
 import type { Exit } from '../src/fleet/manager/processes.ts'
 import { commandLineContract, type CommandMachine } from '../src/worlds/contracts/command-lines.ts'
-import { findEngine } from '../src/worlds/docker/engine/find-engine.ts'
-import { debianBase } from '../src/worlds/docker/images/node-base.ts'
 import { servedMachine } from './served-machine.ts'
 
 /** One machine does for all promises: its engine has the image by then. */
 const CLEAR = 'docker ps -aq | xargs -r docker rm -f -v && docker network prune -f'
 
 commandLineContract('a machine in a container', async () => {
-  const image = await debianBase(await findEngine(), { report: () => {}, installTool: async () => false })
-  const { served, powerCut, close } = await servedMachine('commands')
+  const { image, served, powerCut, close } = await servedMachine('commands')
   const machine: CommandMachine = {
     image,
     async start(argv) {

@@ -9,6 +9,7 @@ import { findEngine } from '../src/worlds/docker/engine/find-engine.ts'
 import { engineSocketOf } from '../src/worlds/docker/engine/socket.ts'
 import { GatewayContainer } from '../src/worlds/docker/gateway/gateway-container.ts'
 import { ensureImages } from '../src/worlds/docker/images/ensure-images.ts'
+import { debianBase } from '../src/worlds/docker/images/node-base.ts'
 import { osOptions, type Plan } from '../src/worlds/docker/provisioning/machine-options.ts'
 import { createNetwork, createPod, type Pod } from '../src/worlds/docker/provisioning/pods.ts'
 import { unitHostOf } from '../src/worlds/docker/provisioning/unit-host.ts'
@@ -17,6 +18,8 @@ import { portServer, ServedPort } from './served-port.ts'
 
 export interface ServedMachine {
   readonly id: string
+  /** An image that it can pull, with a shell and the usual tools. */
+  readonly image: string
   readonly pod: Pod
   readonly served: ServedPort
   /** Resolves once it has power again, and its server answers. */
@@ -24,17 +27,18 @@ export interface ServedMachine {
   readonly close: () => Promise<void>
 }
 
-/** @param serves its unit manager, or its command lines, for which it can pull images too */
+/** @param serves its unit manager, or its command lines */
 export async function servedMachine(serves: 'units' | 'commands'): Promise<ServedMachine> {
   const engine = await findEngine()
   const { docker } = engine
+  const image = await debianBase(engine, { report: () => {}, installTool: async () => false })
   const runId = `seatrial-${process.pid}-${randomBytes(4).toString('hex')}`
   const epochMs = Date.now()
   const plan: Plan = {
     ...{ runId, labels: runLabels(runId), images: await ensureImages(engine), topology: { machines: [] } },
     ...{ tuning: { ...QUICK, fleet: { ...QUICK_FLEET, stopTimeoutMs: STOP_TIMEOUT_MS } }, seed: 1, epochMs },
     ...{ startsAt: epochMs, platform: undefined, publicKey: undefined, unitHost: await unitHostOf(docker) },
-    gateway: serves === 'commands' ? { engineSocket: engineSocketOf(engine), authority: newAuthority() } : undefined,
+    gateway: { engineSocket: engineSocketOf(engine), authority: newAuthority() },
   }
   try {
     await createNetwork(docker, plan)
@@ -47,7 +51,7 @@ export async function servedMachine(serves: 'units' | 'commands'): Promise<Serve
     const served = new ServedPort(serves, pod, os, epochMs)
     await served.up()
     return {
-      ...{ id: spec.id, pod, served },
+      ...{ id: spec.id, image, pod, served },
       async powerCut() {
         await os.kill('SIGKILL')
         await run.exited

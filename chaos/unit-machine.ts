@@ -22,6 +22,7 @@ export async function openUnitMachine(): Promise<UnitMachine> {
   return {
     manager,
     hostName: machine.id,
+    image: machine.image,
     run: (program) => served.run(program),
     async serves(port) {
       if (port !== APP_PORT) throw new Error(`port ${port} is not published`)

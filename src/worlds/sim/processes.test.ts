@@ -168,3 +168,14 @@ test.each([
     'a.service p1 {"kind":"killed","signal":"KILL"}',
   ])
 })
+
+test('a container that is removed while it is being started does not run, and holds no port', () => {
+  const bench = new Bench()
+  bench.start('docker pull shop')
+  bench.pass(60_000)
+  bench.start('docker run --name web -p 80:80 shop')
+  bench.pass(50)
+  bench.start('docker rm -f web')
+  bench.pass(2_000)
+  expect(bench.processes.serving(80)).toBeUndefined()
+})

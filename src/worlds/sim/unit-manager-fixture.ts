@@ -41,6 +41,7 @@ export function modelMachine(seed = 1, lateMs = 0): UnitMachine {
   return {
     manager,
     hostName: 'm0',
+    image: 'debian',
     run: async <T>(program: Program<T>): Promise<T> => {
       const endings: Ending<T>[] = []
       kernel.start('test', host, program, (ending) => void endings.push(ending))

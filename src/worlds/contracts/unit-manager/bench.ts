@@ -18,6 +18,8 @@ export interface UnitMachine {
   readonly manager: UnitManager
   /** What `%H` stands for there. */
   readonly hostName: string
+  /** An image that it can get, with `sleep` and `true`. */
+  readonly image: string
   /** Runs a program on the machine's host; rejects with what it throws. */
   run<T>(program: Program<T>): Promise<T>
   /** Whether an app answers on a port of the machine right now. Asked for APP_PORT only. */

@@ -51,6 +51,10 @@ export class Container implements Place {
   exitCode = 0
   /** It was stopped by a command, and did not end by itself. */
   stoppedByHand = false
+  /** Its unit was past its deadline after its last start was asked for. */
+  isFenced = false
+  /** It is being removed, or gone. */
+  isRemoved = false
   /** Whether it is expected to run until it is stopped. An image of which nothing is known does what is expected. */
   isDaemon = true
   /** The unit that has started it last, if that did not attach to it. */
@@ -136,6 +140,7 @@ export class Container implements Place {
       this.exitCode = LOST_CODE
     }
     this.program = undefined
+    this.isRemoved = false // what the engine still has was not removed
     this.detachedBy = undefined
     this.answering = null
     this.watchers.clear()

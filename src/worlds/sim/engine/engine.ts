@@ -97,11 +97,14 @@ export class Engine {
    */
   start(container: Container, detachedBy: UnitName | undefined, answer: Answered): void {
     if (container.state === 'running') return answer()
+    container.isFenced = false
     this.#parts.clock.after(this.#parts.random.between(...START_MS), () => {
+      if (container.isRemoved) return answer('container is marked for removal and cannot be started')
       if (container.state === 'running') return answer()
       container.stoppedByHand = false
       container.detachedBy = detachedBy
       answer(this.#startNow(container))
+      if (container.isFenced) this.kill(container, 'KILL')
     })
   }
 
@@ -115,9 +118,14 @@ export class Engine {
     return undefined
   }
 
-  /** Kills whatever a unit has running. */
+  /** Kills whatever a unit has running, and what is being started for it as soon as that runs. */
   killAllOf(unit: UnitName): void {
-    for (const container of this.containers) if (container.made.unit === unit) this.kill(container, 'KILL')
+    for (const container of this.containers) {
+      if (container.made.unit !== unit) continue
+      container.isFenced = true
+      container.stoppedByHand = true // it may be waiting for its policy to restart it
+      this.kill(container, 'KILL')
+    }
   }
 
   /** Asks a container to end, and kills it when it takes longer than it may. @param withinMs below 0: as long as it takes */
@@ -138,6 +146,7 @@ export class Engine {
       )
     }
     container.stoppedByHand = true
+    container.isRemoved = true
     container.program?.signal('KILL')
     this.#parts.clock.after(this.#parts.random.between(...REMOVE_MS), () => {
       this.#forget(container)

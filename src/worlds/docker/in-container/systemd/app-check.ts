@@ -1,13 +1,12 @@
 // Checks whether a unit's app answers, without connecting to it: the engine's proxy accepts connections to a published port even
 // before the app listens.
 
-import { readFileSync } from 'node:fs'
 import { behaviourOf } from '../../../../machine/app.ts'
 import { namesOfImage, type AppSpecs, specOf } from '../../../../machine/app-spec.ts'
 import type { UnitName } from '../../../../fleet/unit.ts'
 import { type CommandLine, containerOf, detaches, isEngineClient, startsContainer } from './container-of.ts'
 import { type RunningContainer, runningContainers } from './engine.ts'
-import { processesOfContainer, processesOfUnit } from './cgroups.ts'
+import { commandLine, processesOfContainer, processesOfUnit } from './cgroups.ts'
 import { type Listening, listeningOf } from './listening-ports.ts'
 import { isPreparing, scriptOf } from './preparing.ts'
 import { reachablePorts } from './reachable-ports.ts'
@@ -89,11 +88,3 @@ const appPorts = (commands: readonly CommandLine[]): readonly number[] =>
     const at = command.indexOf('/usr/bin/app') // an interpreter stands before it
     return at < 0 ? [] : (behaviourOf(command.slice(at))?.serves?.port ?? [])
   })
-
-function commandLine(pid: number): CommandLine {
-  try {
-    return readFileSync(`/proc/${pid}/cmdline`, 'utf8').split('\0').slice(0, -1)
-  } catch {
-    return [] // it has ended
-  }
-}

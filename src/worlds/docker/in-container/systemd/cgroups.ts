@@ -4,6 +4,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { codeOf } from '../../engine/errors.ts'
+import type { CommandLine } from './container-of.ts'
 
 const MOUNT = '/sys/fs/cgroup'
 
@@ -20,15 +21,26 @@ export const processesOfUnit = (group: string): readonly number[] => (group === 
 export const processesOfContainer = (id: string): readonly number[] =>
   below(join(CONTAINER_TREE, containersGroup(), id))
 
-/** Kills them all at once, whatever state their unit is in. */
-export function killUnit(group: string): void {
-  for (const pid of processesOfUnit(group)) {
+export function commandLine(pid: number): CommandLine {
+  try {
+    return readFileSync(`/proc/${pid}/cmdline`, 'utf8').split('\0').slice(0, -1)
+  } catch {
+    return [] // it has ended
+  }
+}
+
+/** Kills them all at once, whatever state their unit is in. Returns what they ran. */
+export function killUnit(group: string): readonly CommandLine[] {
+  const pids = processesOfUnit(group)
+  const commands = pids.map(commandLine)
+  for (const pid of pids) {
     try {
       process.kill(pid, 'SIGKILL')
     } catch (error) {
       if (codeOf(error) !== 'ESRCH') throw error // it has ended
     }
   }
+  return commands
 }
 
 function below(folder: string): readonly number[] {

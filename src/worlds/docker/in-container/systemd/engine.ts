@@ -40,8 +40,13 @@ interface Listed {
 }
 
 /** @throws when the engine does not answer */
-export async function runningContainers(): Promise<readonly RunningContainer[]> {
-  const listed = JSON.parse(await ask('GET', '/containers/json')) as readonly Listed[]
+export const runningContainers = (): Promise<readonly RunningContainer[]> => list('/containers/json')
+
+/** Also those that do not run yet, or not any more; the newest first. @throws when the engine does not answer */
+export const allContainers = (): Promise<readonly RunningContainer[]> => list('/containers/json?all=1')
+
+async function list(path: string): Promise<readonly RunningContainer[]> {
+  const listed = JSON.parse(await ask('GET', path)) as readonly Listed[]
   return listed.map(({ Id: id, Names, Image: image, Created: createdAt, Ports, HostConfig, Status }) => ({
     ...{ id, image, createdAt },
     name: (Names[0] ?? '').slice(1), // after a slash

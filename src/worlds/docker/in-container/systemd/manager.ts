@@ -13,6 +13,7 @@ import type { Kernel } from '../../../../runtime/kernel.ts'
 import { Mailbox } from '../../../../runtime/mailbox.ts'
 import { fail, now, ok, type Outcome, type Program, receive, send } from '../../../../runtime/operation.ts'
 import { type ClientOptions, type Job, type Properties, SystemdClient } from './client.ts'
+import type { CommandLine } from './container-of.ts'
 import { killContainer } from './engine.ts'
 import { killUnit } from './cgroups.ts'
 import { LoadedUnit, UNIT_FOLDER } from './loaded-unit.ts'
@@ -32,6 +33,8 @@ export interface UnitObserver {
   jobEnded(unit: UnitName, result: string): void
   /** The container that the unit runs, or ran last. systemd does not know it. */
   containerOf(unit: UnitName): string | undefined
+  /** These processes of the unit were killed at its deadline. */
+  fenced(unit: UnitName, commands: readonly CommandLine[]): void
 }
 
 const DONE = ok(undefined)
@@ -214,17 +217,14 @@ export class SystemdManager implements RunningManager {
   /** Kills a unit whose deadline has passed, whatever its state. */
   #fence(unit: LoadedUnit): void {
     const { name, group = '' } = unit
-    if (this.#deadlines.until(name) > this.#options.kernel.timers.now()) return
-    killUnit(group)
-    const container = this.#options.observer.containerOf(name)
+    const { kernel, observer } = this.#options
+    if (this.#deadlines.until(name) > kernel.timers.now()) return
+    const kill = (): void => observer.fenced(name, killUnit(group))
+    kill()
+    const container = observer.containerOf(name)
     if (container !== undefined) void killContainer(container).catch(() => {}) // it has ended, or its engine has
     if (unit.stopped) return
-    void this.#client
-      .then((client) => client.stop(name))
-      .then(
-        () => killUnit(group),
-        () => {},
-      ) // it has just ended
+    void this.#client.then((client) => client.stop(name)).then(kill, () => {}) // it has just ended
   }
 
   /** An unloaded unit has no process left: removes its file, and loads the next unit of that name, if there is one. */

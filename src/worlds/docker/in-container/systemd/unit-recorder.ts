@@ -6,9 +6,11 @@ import type { UnitName } from '../../../../fleet/unit.ts'
 import { AppMonitor, type AppMonitorOptions } from './app-monitor.ts'
 import { abortMachine } from './abort-machine.ts'
 import type { Properties } from './client.ts'
+import type { CommandLine } from './container-of.ts'
 import { DetachedContainers } from './detached.ts'
-import { followContainers } from './engine.ts'
+import { type ContainerEvent, followContainers } from './engine.ts'
 import { Failures, type FailuresOptions } from './failures.ts'
+import { FencedContainers } from './fenced-containers.ts'
 import { MainProcesses, type Say } from './main-processes.ts'
 import type { UnitObserver } from './manager.ts'
 import type { LoadedUnit } from './loaded-unit.ts'
@@ -30,6 +32,7 @@ export class UnitRecorder implements UnitObserver {
   readonly #failures: Failures
   readonly #apps: AppMonitor
   readonly #detached: DetachedContainers
+  readonly #fenced = new FencedContainers()
   #engineRuns = false
 
   constructor(options: UnitRecorderOptions) {
@@ -45,6 +48,7 @@ export class UnitRecorder implements UnitObserver {
     this.#processes.hear(unit.name, unit.read?.hash ?? unit.file.hash, properties)
     this.#failures.hear(unit.name, properties)
     this.#detached.hearUnit(unit.name, unit.file.text, properties)
+    this.#fenced.hearUnit(unit.name, properties)
     const { group } = unit
     if (group === undefined || !this.#processes.running(unit.name)) return
     void this.#apps.watch(unit.name, () => {
@@ -59,7 +63,7 @@ export class UnitRecorder implements UnitObserver {
   hearOther(unit: UnitName, { ActiveState: active }: Properties): void {
     if (unit !== ENGINE || active === undefined) return
     if (active === 'failed') void this.#options.lastWords(unit, 0).then(abortMachine)
-    if (active === 'active' && !this.#engineRuns) followContainers((event) => this.#detached.hearEngine(event))
+    if (active === 'active' && !this.#engineRuns) followContainers((event) => this.#hearEngine(event))
     this.#engineRuns = active === 'active' || active === 'reloading'
   }
 
@@ -69,5 +73,15 @@ export class UnitRecorder implements UnitObserver {
 
   containerOf(unit: UnitName): string | undefined {
     return this.#apps.containerOf(unit)
+  }
+
+  fenced(unit: UnitName, commands: readonly CommandLine[]): void {
+    const since = (this.#processes.running(unit)?.startedAt ?? Infinity) / 1_000
+    void this.#fenced.fence(unit, commands, since).catch(() => {}) // an engine that has failed is reported by its unit
+  }
+
+  #hearEngine(event: ContainerEvent): void {
+    this.#detached.hearEngine(event)
+    this.#fenced.hearEngine(event)
   }
 }
