@@ -86,7 +86,7 @@ export const signal = (process: ProcessId, name: Signal): Call<Outcome<void>> =>
 
 /**
  * Kills a process whose unit is past its deadline, and the containers of that unit, which do not end with whoever has started
- * them.
+ * them. Those also where the process has ended before.
  */
 export const fenceProcess = (process: ProcessId): Call<Outcome<void>> =>
   new Call(PROCESS_PORT, { kind: 'fence', process } satisfies ProcessRequest)

@@ -5,6 +5,7 @@ import { describe } from '@jest/globals'
 import { opened } from './opened.ts'
 import type { UnitMachine } from './unit-manager/bench.ts'
 import { commandLinePromises } from './unit-manager/command-lines.ts'
+import { containerPromises } from './unit-manager/containers.ts'
 import { dependencyPromises } from './unit-manager/dependencies.ts'
 import { filePromises } from './unit-manager/files.ts'
 import { otherTypePromises } from './unit-manager/other-types.ts'
@@ -26,6 +27,7 @@ export function unitManagerContract(name: string, open: () => Promise<UnitMachin
     filePromises(machine)
     startPromises(machine)
     stopPromises(machine)
+    containerPromises(machine)
     dependencyPromises(machine)
     commandLinePromises(machine)
     otherTypePromises(machine)

@@ -117,14 +117,7 @@ export class SimProcesses {
         return reply.answer(this.#known(request.process).heard.notifies)
       case 'signal':
       case 'fence':
-        return this.#clock.after(this.#random.between(...SIGNAL_MS), () => {
-          const process = this.#known(request.process)
-          const { command, program } = process
-          if (request.kind === 'signal' && request.signal === 'TERM') process.asked = true
-          program.signal(request.kind === 'signal' ? request.signal : 'KILL')
-          if (request.kind === 'fence') this.#engine?.killAllOf(command.unit)
-          reply.answer(ok(undefined))
-        })
+        return this.#signal(request, reply)
     }
   }
 
@@ -187,6 +180,19 @@ export class SimProcesses {
       for (const other of this.#processes.values()) if (other.command.unit === unit) other.asked = true
     program.begin() // whoever hears of the start may ask at once whether it answers
     reply.answer(ok(process.id))
+  }
+
+  #signal(request: Extract<ProcessRequest, { kind: 'signal' | 'fence' }>, reply: Reply): void {
+    const deliver = (): void => {
+      const process = this.#known(request.process)
+      const { command, program } = process
+      if (request.kind === 'signal' && request.signal === 'TERM') process.asked = true
+      program.signal(request.kind === 'signal' ? request.signal : 'KILL')
+      if (request.kind === 'fence') this.#engine?.killAllOf(command.unit)
+      reply.answer(ok(undefined))
+    }
+    if (request.kind === 'fence' && this.#known(request.process).exit) deliver()
+    else this.#clock.after(this.#random.between(...SIGNAL_MS), deliver)
   }
 
   #wait(process: Process, reply: Reply): void {

@@ -32,6 +32,7 @@ const KILL_AGAIN_MS = 1_000
 export class UnitProcesses {
   readonly #changes: ConditionVariable
   readonly #alive = new Set<UnitProcess>()
+  #latest: ProcessId | undefined
 
   /** @param changes notified when a process has ended */
   constructor(changes: ConditionVariable) {
@@ -51,6 +52,7 @@ export class UnitProcesses {
     if (started.kind !== 'ok') return started.reason
     const process: Known = { id: started.value, exit: undefined, answers: null }
     this.#alive.add(process)
+    this.#latest = process.id
     const following = answered && (yield* spawn(`answers of ${process.id}`, follow(process, answered)))
     yield* spawn(`process ${process.id}`, this.#watch(process, following))
     // before it is shown as running: one that is silent would pass for one that has nothing to answer with
@@ -65,6 +67,7 @@ export class UnitProcesses {
 
   /** Kills all of them, and waits for their end. @param fenced their deadline has passed, and so has that of all that they started */
   *kill(fenced = false): Program<void> {
+    if (fenced && this.none && this.#latest !== undefined) yield* fenceProcess(this.#latest) // it may have detached a container
     while (!this.none) {
       if (fenced) for (const { id } of [...this.#alive]) yield* fenceProcess(id)
       else yield* this.signal('KILL')

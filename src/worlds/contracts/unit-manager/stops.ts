@@ -17,9 +17,6 @@ import {
 
 const SERVES = `ExecStart=/usr/bin/app --port ${APP_PORT}`
 
-/** The machine's engine starts, and fetches an image. */
-const A_PULL_MS = 90_000
-
 export function stopPromises(machine: () => UnitMachine): void {
   promise('what a service has to do at its end is done', machine, async (on) => {
     const a = on.name('a.service')
@@ -98,26 +95,6 @@ export function stopPromises(machine: () => UnitMachine): void {
     expect(await on.now()).toBeGreaterThanOrEqual(until)
     await on.serves(false)
     expect([(await on.start(fenced)).kind, on.shown(free)]).toEqual(['fail', 'active/running'])
-  })
-
-  promise('a container is killed with its unit, also one that is only just being started', machine, async (on) => {
-    const { image } = on.machine
-    const script = async (name: string, text: string): Promise<void> => {
-      await on.launch(name, service('Type=oneshot', 'RemainAfterExit=yes', `ExecStart=/bin/sh -c "${text}"`))
-      await on.reaches(name, 'active/exited', A_PULL_MS)
-    }
-    await script(on.name('pull.service'), `docker run --rm ${image} true`)
-    for (const afterMs of [50, 100, 200, 400, 800]) {
-      const name = on.name(`${afterMs}.service`)
-      await on.launch(name, service(`ExecStart=/usr/bin/docker run --rm --name ${name} ${image} sleep 600`))
-      await on.reaches(name, 'active/running')
-      const until = (await on.now()) + afterMs
-      await on.machine.run(on.machine.manager.allow(new Set([name]), () => until))
-      await on.until('it is to be killed', () => on.unit(name)?.alive === false)
-      // a start that was under way is through when a later one is
-      const ends = `docker run --rm ${image} true; while docker exec ${name} true; do sleep 0.1; done`
-      await script(on.name(`after-${afterMs}.service`), ends)
-    }
   })
 
   promise('units without a process end with their leave too: they would start others later', machine, async (on) => {

@@ -21,7 +21,9 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     const { on, rest } = flagsOf('start', args)
     const [first] = rest.map((name) => client.find(name))
     if (first && rest.length === 1 && on.has('attach')) return startAttached(client, first)
-    each(client, rest, (container, answer) => client.engine.start(container, client.order.unit, answer))
+    each(client, rest, (container, answer) =>
+      client.engine.start(container, { unit: client.order.unit, detaches: true }, answer),
+    )
   },
   stop: (client, args) => {
     const { rest, values } = flagsOf('stop', args)
@@ -35,7 +37,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     const { rest } = flagsOf('restart', args)
     each(client, rest, (container, answer) =>
       client.engine.stop(container, container.made.stopMs, () =>
-        client.engine.start(container, container.detachedBy, answer),
+        client.engine.start(container, container.starter, answer),
       ),
     )
   },

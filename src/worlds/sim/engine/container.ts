@@ -34,6 +34,11 @@ export interface ContainerRequest {
   readonly stopMs: number
 }
 
+export interface Starter {
+  readonly unit: UnitName
+  readonly detaches: boolean
+}
+
 export interface RestartPolicy {
   readonly kind: 'no' | 'always' | 'unless-stopped' | 'on-failure'
   /** Infinity: without end. */
@@ -57,8 +62,8 @@ export class Container implements Place {
   isRemoved = false
   /** Whether it is expected to run until it is stopped. An image of which nothing is known does what is expected. */
   isDaemon = true
-  /** The unit that has started it last, if that did not attach to it. */
-  detachedBy: UnitName | undefined
+  /** Who has last asked for its start. */
+  starter: Starter | undefined
   /** How often in a row its policy has started it again. */
   restarts = 0
   /** Undefined while it does not run. */
@@ -74,6 +79,11 @@ export class Container implements Place {
     this.name = name
     this.made = made
     this.#ports = ports
+  }
+
+  /** The unit that has started it last, if that did not attach to it. */
+  get detachedBy(): UnitName | undefined {
+    return this.starter?.detaches ? this.starter.unit : undefined
   }
 
   get isInit(): boolean {
@@ -141,7 +151,7 @@ export class Container implements Place {
     }
     this.program = undefined
     this.isRemoved = false // what the engine still has was not removed
-    this.detachedBy = undefined
+    this.starter = undefined
     this.answering = null
     this.watchers.clear()
     this.#holds = []

@@ -12,7 +12,7 @@ import { codeOf, exited, type Order, type Place, type Running, type Watcher } fr
 import { isUnknown } from '../programs/unknown.ts'
 import type { Publish } from './publish.ts'
 import type { Images } from './images.ts'
-import { Container, type ContainerRequest } from './container.ts'
+import { Container, type ContainerRequest, type Starter } from './container.ts'
 
 /** What an engine needs of its machine. */
 export interface EngineParts {
@@ -91,18 +91,15 @@ export class Engine {
     return undefined
   }
 
-  /**
-   * Starts a container, unless it runs.
-   * @param detachedBy undefined: whoever starts it is attached to it
-   */
-  start(container: Container, detachedBy: UnitName | undefined, answer: Answered): void {
+  /** Starts a container, unless it runs. */
+  start(container: Container, starter: Starter | undefined, answer: Answered): void {
     if (container.state === 'running') return answer()
+    container.starter = starter
     container.isFenced = false
     this.#parts.clock.after(this.#parts.random.between(...START_MS), () => {
       if (container.isRemoved) return answer('container is marked for removal and cannot be started')
       if (container.state === 'running') return answer()
       container.stoppedByHand = false
-      container.detachedBy = detachedBy
       answer(this.#startNow(container))
       if (container.isFenced) this.kill(container, 'KILL')
     })
@@ -121,7 +118,7 @@ export class Engine {
   /** Kills whatever a unit has running, and what is being started for it as soon as that runs. */
   killAllOf(unit: UnitName): void {
     for (const container of this.containers) {
-      if (container.made.unit !== unit) continue
+      if ((container.starter ?? container.made).unit !== unit) continue
       container.isFenced = true
       container.stoppedByHand = true // it may be waiting for its policy to restart it
       this.kill(container, 'KILL')

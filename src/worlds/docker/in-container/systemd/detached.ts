@@ -87,6 +87,11 @@ export class DetachedContainers {
     }
   }
 
+  /** The ids of those that a unit has detached, whether they still run or not. */
+  of(unit: UnitName): readonly string[] {
+    return [...this.#known].flatMap(([id, known]) => (known.unit === unit ? [id] : []))
+  }
+
   /** Undefined: that cannot be told, and no unit is to be blamed for another's container. */
   #whoStarted(container: string, image: string, at: number): UnitName | undefined {
     const atWork = [...this.#starts].filter(

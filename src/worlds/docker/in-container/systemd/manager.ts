@@ -33,6 +33,8 @@ export interface UnitObserver {
   jobEnded(unit: UnitName, result: string): void
   /** The container that the unit runs, or ran last. systemd does not know it. */
   containerOf(unit: UnitName): string | undefined
+  /** The containers that it has started and left to themselves. */
+  detachedBy(unit: UnitName): readonly string[]
   /** These processes of the unit were killed at its deadline. */
   fenced(unit: UnitName, commands: readonly CommandLine[]): void
 }
@@ -221,8 +223,9 @@ export class SystemdManager implements RunningManager {
     if (this.#deadlines.until(name) > kernel.timers.now()) return
     const kill = (): void => observer.fenced(name, killUnit(group))
     kill()
-    const container = observer.containerOf(name)
-    if (container !== undefined) void killContainer(container).catch(() => {}) // it has ended, or its engine has
+    for (const container of [observer.containerOf(name), ...(unit.stopped ? [] : observer.detachedBy(name))]) {
+      if (container !== undefined) void killContainer(container).catch(() => {}) // it has ended, or its engine has
+    }
     if (unit.stopped) return
     void this.#client.then((client) => client.stop(name)).then(kill, () => {}) // it has just ended
   }

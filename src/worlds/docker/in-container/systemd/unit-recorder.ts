@@ -75,6 +75,10 @@ export class UnitRecorder implements UnitObserver {
     return this.#apps.containerOf(unit)
   }
 
+  detachedBy(unit: UnitName): readonly string[] {
+    return this.#detached.of(unit)
+  }
+
   fenced(unit: UnitName, commands: readonly CommandLine[]): void {
     const since = (this.#processes.running(unit)?.startedAt ?? Infinity) / 1_000
     void this.#fenced.fence(unit, commands, since).catch(() => {}) // an engine that has failed is reported by its unit
