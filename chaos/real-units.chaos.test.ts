@@ -66,6 +66,8 @@ test('units that run containers answer again after whatever happens to their mac
   expect(of(events, 'step.skipped')).toEqual([])
   expect(new Set(of(events, 'reboot.started').map(({ machine }) => machine))).toEqual(new Set(machines))
   const answers = of(events, 'unit.answers')
+  expect(of(events, 'unit.container-up').length).toBeGreaterThan(2)
+  expect(of(events, 'unit.container-down')[0]?.container).toMatch(/^my-app-[12]$/)
   expect(new Set(answers.map(({ by }) => by))).toEqual(new Set([`port ${PORT}`]))
   // what ExecStop= ends before a reboot has not ended by itself
   expect(of(events, 'unit.down')[0]).toMatchObject({ asked: true })
@@ -117,6 +119,23 @@ test('a container that a unit has detached is missed when it ends, and no other 
     why: expect.stringMatching(/^web@lost.service [^;]* web-lost exited with 2[^;]*$/),
   })
 }, 180_000)
+
+test('a container that stays behind when its unit moves is a second copy', async () => {
+  const [unit, when] = ['web.service', { on: 'unit.down', nth: 1, plusMs: 0 } as const]
+  const file = `[Service]\nType=oneshot\nRemainAfterExit=yes\nExecStart=/usr/bin/docker run -d --name web ${image} -host=0.0.0.0\n[X-Fleet]\nMachineMetadata=role=web\n`
+  const role = (machine: string, value: string) => ({ do: 'set-metadata', machine, key: 'role', value }) as const
+  const schedule = scheduleOf(2, [
+    { when: { at: 0 }, ...role('m0', 'web') },
+    { when: { at: 0 }, do: 'start-unit', machine: 'm0', unit, file },
+    { when, ...role('m0', 'db') },
+    { when, ...role('m1', 'web') },
+  ])
+  await using world = dockerWorld()
+  const { judgement } = await runTrial(world, schedule, reference)
+  expect(judgement.invariants.find(({ id }) => id === 'at-most-one-copy')?.verdict).toMatchObject({
+    violation: { says: expect.stringContaining('On m0, web outlived') },
+  })
+}, 240_000)
 
 test('systemd says why where it is alone in knowing, and nothing on the machine has written a line yet', async () => {
   const file = '[Service]\nEnvironmentFile=/etc/web.env\nExecStart=/usr/bin/app\n'

@@ -65,6 +65,8 @@ export const FLEET_FACTS = [
   }),
   z.looseObject({ kind: z.literal('unit.silent'), machine: id, unit: id, process: z.string(), why: z.string() }),
   z.looseObject({ kind: z.literal('unit.failed'), machine: id, unit: id, result: z.string(), says: z.string() }),
+  z.looseObject({ kind: z.literal('unit.container-up'), machine: id, unit: id, container: id, containerId: id }),
+  z.looseObject({ kind: z.literal('unit.container-down'), machine: id, unit: id, container: id, containerId: id }),
   z.looseObject({ kind: z.literal('unit.detached'), machine: id, unit: id, container: id }),
   z.looseObject({ kind: z.literal('unit.detached-ended'), machine: id, unit: id, container: id, code: z.int() }),
   z.looseObject({

@@ -123,6 +123,9 @@ export type ServiceFact =
       readonly result: string
       readonly says: string
     }
+  /** A container that the unit's main process has started runs, perhaps once more, and perhaps for longer than that. */
+  | ({ readonly kind: 'unit.container-up' } & OfContainer)
+  | ({ readonly kind: 'unit.container-down' } & OfContainer)
   /** A container runs that the unit has left to itself, as by `docker run -d`: systemd will not see its end. */
   | { readonly kind: 'unit.detached'; readonly machine: MachineId; readonly unit: string; readonly container: string }
   /** Such a container has ended, and nobody had told it to. */
@@ -144,3 +147,11 @@ export type ServiceFact =
       /** It is a setting such as `User=shop`, and the machine is taken to have that account. */
       readonly isAccount?: true | undefined
     }
+
+interface OfContainer {
+  readonly machine: MachineId
+  readonly unit: string
+  /** Its name, which may change. */
+  readonly container: string
+  readonly containerId: string
+}

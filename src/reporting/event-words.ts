@@ -153,6 +153,8 @@ function wordsFor(event: Event): string {
     case 'unit.silent':
     case 'unit.failed':
     case 'unit.detached':
+    case 'unit.container-up':
+    case 'unit.container-down':
     case 'unit.detached-ended':
     case 'unit.assumed':
       return fleetWords(event)

@@ -53,6 +53,10 @@ export function fleetWords(event: EventOf<FleetKind>): string {
       return `${event.unit} failed on ${event.machine} (${event.result})${event.says === '' ? '' : `: ${event.says}`}`
     case 'unit.detached':
       return `${event.unit} runs the container ${event.container} detached on ${event.machine}`
+    case 'unit.container-up':
+      return `the container ${event.container} of ${event.unit} runs on ${event.machine}`
+    case 'unit.container-down':
+      return `the container ${event.container} of ${event.unit} has ended on ${event.machine}`
     case 'unit.detached-ended':
       return `the detached container ${event.container} of ${event.unit} has exited with ${event.code} on ${event.machine}`
     case 'unit.assumed':

@@ -1,3 +1,4 @@
+import { containerLeft } from './container-left.ts'
 import { type Copy, copiesOf, endOf, groupedBy, pairsOf } from './copies.ts'
 import { held, type Invariant, violated } from '../invariant.ts'
 import { clock } from '../history/clock.ts'
@@ -32,7 +33,8 @@ export const atMostOneCopy: Invariant = {
         })
       }
     }
-    return held(singles.size)
+    const left = containerLeft(view, (copy) => !isGlobal(view, copy))
+    return left ? violated(left) : held(singles.size)
   },
 }
 

@@ -56,8 +56,14 @@ export const copiesOf: (view: View) => readonly Copy[] = memoised((view) => {
   return copies
 })
 
+/** A copy, or something else that runs for a while. */
+interface Life {
+  readonly up: { readonly at: number }
+  readonly end?: { readonly at: number } | undefined
+}
+
 /** When a copy ended; Infinity: not within the history. */
-export const endOf = ({ end }: Copy): number => end?.at ?? Infinity
+export const endOf = ({ end }: Life): number => end?.at ?? Infinity
 
 /** The copies of a unit on the machines with this id in the registry, to be asked which ran at a time. */
 export const copiesOn = (view: View, unit: string, id: MachineId): Spans<Copy> =>
@@ -91,8 +97,8 @@ export function groupedBy(copies: readonly Copy[], field: 'unit' | 'machine'): R
 }
 
 /** Pairs of copies that ran at the same time: the later one, and one that ran when it came up. */
-export function* pairsOf(copies: readonly Copy[]): Generator<readonly [Copy, Copy]> {
-  const running = new Set<Copy>()
+export function* pairsOf<T extends Life>(copies: readonly T[]): Generator<readonly [T, T]> {
+  const running = new Set<T>()
   for (const copy of copies) {
     for (const other of running) {
       if (endOf(other) <= copy.up.at) running.delete(other)

@@ -6,7 +6,7 @@ import type { UnitName } from '../../fleet/unit.ts'
 import type { Port, Reply } from '../../runtime/host.ts'
 import { fail, ok } from '../../runtime/operation.ts'
 import { RandomStream } from '../../runtime/random.ts'
-import { type DetachedObserver, Engine } from './engine/engine.ts'
+import { type ContainerObserver, Engine } from './engine/engine.ts'
 import { Images } from './engine/images.ts'
 import type { Clock } from './power-timers.ts'
 import type { AppSpecs } from '../../machine/app-spec.ts'
@@ -16,7 +16,7 @@ import { programsOf } from './programs/programs.ts'
 import { codeOf, exited, type Running } from './programs/running.ts'
 
 /** What the world is told of units' main processes. */
-export interface ProcessObserver extends DetachedObserver {
+export interface ProcessObserver extends ContainerObserver {
   up(process: ProcessId, command: Command): void
   /** @param asked its manager had sent it a SIGTERM */
   down(process: ProcessId, command: Command, exit: Exit, asked: boolean): void
@@ -158,6 +158,7 @@ export class SimProcesses {
             notifies,
             unit,
             startsBy,
+            isMain: role === 'main',
             isDaemon: role === 'main' && oneshot !== true,
           },
           new MachinePlace(this.#ports, unit),

@@ -38,6 +38,8 @@ export function unitRecorder(
         world.record({ kind: 'unit.silent', machine, unit, process, why: 'nothing listens any more' })
       }
     },
+    mainContainer: (is, unit, { name: container, id: containerId }) =>
+      world.record({ kind: `unit.container-${is}`, machine, unit, container, containerId }),
     detached: (unit, container) => world.record({ kind: 'unit.detached', machine, unit, container }),
     detachedEnded: (unit, container, code) =>
       world.record({ kind: 'unit.detached-ended', machine, unit, container, code }),

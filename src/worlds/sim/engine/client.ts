@@ -7,7 +7,7 @@ import type { Exit } from '../../../fleet/manager/processes.ts'
 import { FlagRefused, FlagsInvalid } from '../../docker-flags.ts'
 import { exited, type Order, type Place, type Running, type Watcher } from '../programs/running.ts'
 import { isPrinted, isVariable, nameIn } from '../programs/unknown.ts'
-import type { Container } from './container.ts'
+import type { Container, Starter } from './container.ts'
 import { COMMANDS } from './commands.ts'
 import type { Engine } from './engine.ts'
 
@@ -45,6 +45,11 @@ export class DockerClient implements Running {
 
   get isOver(): boolean {
     return this.#over
+  }
+
+  /** This client, as one who starts a container. */
+  starter(detaches: boolean): Starter {
+    return { unit: this.order.unit, isMain: this.order.isMain === true, detaches }
   }
 
   find(name: string): Container | undefined {

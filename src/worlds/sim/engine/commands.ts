@@ -21,9 +21,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     const { on, rest } = flagsOf('start', args)
     const [first] = rest.map((name) => client.find(name))
     if (first && rest.length === 1 && on.has('attach')) return startAttached(client, first)
-    each(client, rest, (container, answer) =>
-      client.engine.start(container, { unit: client.order.unit, detaches: true }, answer),
-    )
+    each(client, rest, (container, answer) => client.engine.start(container, client.starter(true), answer))
   },
   stop: (client, args) => {
     const { rest, values } = flagsOf('stop', args)

@@ -36,6 +36,7 @@ export interface ContainerRequest {
 
 export interface Starter {
   readonly unit: UnitName
+  readonly isMain: boolean
   readonly detaches: boolean
 }
 
@@ -64,6 +65,8 @@ export class Container implements Place {
   isDaemon = true
   /** Who has last asked for its start. */
   starter: Starter | undefined
+  /** The unit, if that was its main process. It is kept over a power cut. */
+  mainOf: UnitName | undefined
   /** How often in a row its policy has started it again. */
   restarts = 0
   /** Undefined while it does not run. */

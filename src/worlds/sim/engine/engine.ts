@@ -22,11 +22,12 @@ export interface EngineParts {
   readonly images: Images
   /** Undefined: there is no such program. */
   readonly launch: (order: Order, place: Place, watcher: Watcher) => Running | undefined
-  readonly observer: DetachedObserver
+  readonly observer: ContainerObserver
 }
 
-/** Is told of containers that a unit has started and left to themselves. */
-export interface DetachedObserver {
+/** Is told of containers that a unit's main process has started, and of those that a unit has left to themselves. */
+export interface ContainerObserver {
+  mainContainer?(is: 'up' | 'down', unit: UnitName, container: Pick<Container, 'id' | 'name'>): void
   detached?(unit: UnitName, container: string): void
   /** Nobody had told it to end. */
   detachedEnded?(unit: UnitName, container: string, code: number): void
@@ -95,6 +96,7 @@ export class Engine {
   start(container: Container, starter: Starter | undefined, answer: Answered): void {
     if (container.state === 'running') return answer()
     container.starter = starter
+    if (starter) container.mainOf = starter.isMain ? starter.unit : undefined
     container.isFenced = false
     this.#parts.clock.after(this.#parts.random.between(...START_MS), () => {
       if (container.isRemoved) return answer('container is marked for removal and cannot be started')
@@ -211,6 +213,7 @@ export class Engine {
       return `failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: exec: "${argv[0] ?? ''}": executable file not found in $PATH: unknown`
     }
     if (container.detachedBy !== undefined) this.#parts.observer.detached?.(container.detachedBy, container.name)
+    if (container.mainOf !== undefined) this.#parts.observer.mainContainer?.('up', container.mainOf, container)
     container.program.begin()
     return undefined
   }
@@ -223,6 +226,7 @@ export class Engine {
     container.answering = null
     const { detachedBy, exitCode, name, stoppedByHand } = container
     if (detachedBy !== undefined && !stoppedByHand) this.#parts.observer.detachedEnded?.(detachedBy, name, exitCode)
+    if (container.mainOf !== undefined) this.#parts.observer.mainContainer?.('down', container.mainOf, container)
     const told = exited(exitCode, exit.says)
     if (container.made.removes) {
       this.remove(container, false, () => container.tellEnd(told))

@@ -17,7 +17,7 @@ export function run(client: DockerClient, args: readonly string[]): void {
   make(client, request, `docker: ${SAYS}`, 125, (container) => {
     if (!request.isDetached && request.isProxy) client.attach(container)
     container.isDaemon = request.isDetached || client.order.isDaemon
-    engine.start(container, { unit: client.order.unit, detaches: request.isDetached }, (problem) => {
+    engine.start(container, client.starter(request.isDetached), (problem) => {
       if (problem !== undefined) {
         const code = problem.includes('executable file not found') ? 127 : 125
         const end = (): void => client.end(code, `docker: ${SAYS}${problem}`)
@@ -58,7 +58,7 @@ function make(
 export function startAttached(client: DockerClient, container: Container): void {
   client.attach(container)
   container.isDaemon = client.order.isDaemon
-  client.engine.start(container, { unit: client.order.unit, detaches: false }, (problem) => {
+  client.engine.start(container, client.starter(false), (problem) => {
     if (problem !== undefined) client.end(1, `${SAYS}${problem}`)
     else if (!client.isOver) client.follow(container)
   })

@@ -36,6 +36,8 @@ export interface Order {
   readonly unit: UnitName
   /** Its unit expects it to run until it is stopped; false: to do its work and end. An unknown program does what is expected. */
   readonly isDaemon: boolean
+  /** It is its unit's `ExecStart=`, or a part of that. */
+  readonly isMain?: boolean
   /** How it is to say that it has started: see Command. */
   readonly startsBy?: string | undefined
   /** Of its container, if it has one; without arguments what runs is the image's own program. */

@@ -18,6 +18,8 @@ export interface AppCheckResult {
   readonly answering: Answering
   /** The container that it runs, unless that is detached. */
   readonly container: RunningContainer | undefined
+  /** It has started that container, and does not just look on, as by `docker logs`. */
+  readonly hasStarted: boolean
   /** The ports of the machine on which it is reached. */
   readonly reached: () => readonly number[]
 }
@@ -72,6 +74,8 @@ export async function checkApp({
   return {
     answering: await answering(),
     container,
+    hasStarted:
+      container !== undefined && containerOf(attached.filter(startsContainer), [container], startedAt) !== undefined,
     reached: () => reachablePorts(container, isContainer ? [] : pids),
   }
 }

@@ -12,6 +12,8 @@ export interface AppMonitorOptions extends Pick<AppCheckOptions, 'apps' | 'check
   readonly say: (fact: ServiceFact) => void
   /** Called when a unit begins or ceases to answer; undefined: it is not known. */
   readonly answers: (unit: UnitName, answers: Answers | undefined) => void
+  /** Called whenever a container is seen to run that the unit has started, and is attached to. */
+  readonly started?: (unit: UnitName, container: string) => void
 }
 
 /** A main process, and the state of its unit at the time of a check. */
@@ -49,8 +51,9 @@ export class AppMonitor {
       const checked = await this.#check(unit, now)
       if (app()?.process !== process) break
       if (checked === undefined) continue
-      const { answering, container, reached } = checked
+      const { answering, container, hasStarted, reached } = checked
       if (container) watched.container = container.id
+      if (container && hasStarted) this.#options.started?.(unit, container.id)
       // an app that has answered before, and now has no port to answer on, is silent
       const said: Answering = answering ?? (hasAnswered ? { silent: 'it listens on no port any more' } : undefined)
       hasAnswered ||= isAnswer(said)

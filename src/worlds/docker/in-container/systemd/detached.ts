@@ -13,6 +13,7 @@ interface Start {
   readonly text: string
   readonly began: number
   readonly done: number
+  readonly mainBegan: number
   readonly mainEnded: number
 }
 
@@ -42,8 +43,8 @@ export class DetachedContainers {
   /** @param text of its file */
   hearUnit(unit: UnitName, text: string, properties: Properties): void {
     const time = (name: string): number => Number(properties[name] ?? 0) / 1_000
-    const { began = Infinity, done = Infinity, mainEnded = 0 } = this.#starts.get(unit) ?? {}
-    const start = { text, began, done, mainEnded }
+    const { began = Infinity, done = Infinity, mainBegan = Infinity, mainEnded = 0 } = this.#starts.get(unit) ?? {}
+    const start = { text, began, done, mainBegan, mainEnded }
     if (time('InactiveExitTimestamp') > 0) {
       start.began = time('InactiveExitTimestamp')
       const isOver = properties['ActiveState'] !== 'activating'
@@ -52,7 +53,8 @@ export class DetachedContainers {
     }
     if (time('ExecMainStartTimestamp') > 0) {
       const exit = time('ExecMainExitTimestamp')
-      start.mainEnded = exit >= time('ExecMainStartTimestamp') ? exit : Infinity
+      start.mainBegan = time('ExecMainStartTimestamp')
+      start.mainEnded = exit >= start.mainBegan ? exit : Infinity
     }
     this.#starts.set(unit, start)
   }
@@ -90,6 +92,13 @@ export class DetachedContainers {
   /** The ids of those that a unit has detached, whether they still run or not. */
   of(unit: UnitName): readonly string[] {
     return [...this.#known].flatMap(([id, known]) => (known.unit === unit ? [id] : []))
+  }
+
+  /** The unit that has detached this container, if its main process was at work at that time. */
+  mainAt(id: string, at: number): UnitName | undefined {
+    const unit = this.#known.get(id)?.unit
+    const start = unit === undefined ? undefined : this.#starts.get(unit)
+    return start && start.mainBegan <= at && at <= start.mainEnded ? unit : undefined
   }
 
   /** Undefined: that cannot be told, and no unit is to be blamed for another's container. */

@@ -38,7 +38,7 @@ export class FencedContainers {
   }
 
   hearEngine({ action, id }: ContainerEvent): void {
-    if (action !== 'start' || !this.#fenced.values().some((fenced) => fenced.id === id)) return
+    if (action !== 'start' || ![...this.#fenced.values()].some((fenced) => fenced.id === id)) return
     void killContainer(id).catch(() => {}) // the engine has ended
   }
 }

@@ -11,6 +11,7 @@ import { DetachedContainers } from './detached.ts'
 import { type ContainerEvent, followContainers } from './engine.ts'
 import { Failures, type FailuresOptions } from './failures.ts'
 import { FencedContainers } from './fenced-containers.ts'
+import { MainContainers } from './main-containers.ts'
 import { MainProcesses, type Say } from './main-processes.ts'
 import type { UnitObserver } from './manager.ts'
 import type { LoadedUnit } from './loaded-unit.ts'
@@ -32,6 +33,7 @@ export class UnitRecorder implements UnitObserver {
   readonly #failures: Failures
   readonly #apps: AppMonitor
   readonly #detached: DetachedContainers
+  readonly #containers: MainContainers
   readonly #fenced = new FencedContainers()
   #engineRuns = false
 
@@ -40,7 +42,9 @@ export class UnitRecorder implements UnitObserver {
     this.#options = options
     this.#processes = new MainProcesses(machine, boot, say)
     this.#failures = new Failures({ machine, lastWords, say })
-    this.#apps = new AppMonitor({ machine, apps, check, answers, say: (fact) => say(fact, Date.now()) })
+    this.#containers = new MainContainers(machine, say)
+    const started = (unit: UnitName, id: string): void => this.#containers.startedBy(unit, id, Date.now())
+    this.#apps = new AppMonitor({ machine, apps, check, answers, started, say: (fact) => say(fact, Date.now()) })
     this.#detached = new DetachedContainers(machine, say)
   }
 
@@ -65,6 +69,7 @@ export class UnitRecorder implements UnitObserver {
     if (active === 'failed') void this.#options.lastWords(unit, 0).then(abortMachine)
     if (active === 'active' && !this.#engineRuns) followContainers((event) => this.#hearEngine(event))
     this.#engineRuns = active === 'active' || active === 'reloading'
+    if (!this.#engineRuns) this.#containers.engineEnded(Date.now())
   }
 
   jobEnded(unit: UnitName, result: string): void {
@@ -87,5 +92,9 @@ export class UnitRecorder implements UnitObserver {
   #hearEngine(event: ContainerEvent): void {
     this.#detached.hearEngine(event)
     this.#fenced.hearEngine(event)
+    this.#containers.hearEngine(event)
+    const { action, id, at } = event
+    const unit = action === 'start' ? this.#detached.mainAt(id, at) : undefined
+    if (unit !== undefined) this.#containers.startedBy(unit, id, at)
   }
 }
