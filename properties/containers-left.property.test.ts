@@ -1,6 +1,7 @@
-// A unit moves to another machine. Whether its container stays behind depends on how its file is written.
+// A unit is stopped, or moves to another machine. Whether its container stays behind depends on how its file is written.
 
 import { expect, test } from '@jest/globals'
+import { violatedBy } from '../src/harness/judge.ts'
 import { runTrialNow } from '../src/harness/trial.ts'
 import { reference } from '../src/machine/reference.ts'
 import { QUICK, QUICK_FLEET } from '../src/machine/tuning.ts'
@@ -19,16 +20,23 @@ const DETACHED = ['Type=oneshot', 'RemainAfterExit=yes', run('-d')]
 const KILLED = [run('--rm'), 'KillSignal=SIGKILL']
 const CLEARED = 'ExecStopPost=/usr/bin/docker rm -f web'
 
-function tried(lines: readonly string[], step: Step) {
-  const service = ['ExecStartPre=/usr/bin/docker pull web', ...lines]
-  const file = ['[Service]', ...service, '[X-Fleet]', 'MachineMetadata=role=web', ''].join('\n')
+function start(unit: string, at: number, lines: readonly string[], ...asks: readonly string[]): Step {
+  const file = ['[Service]', 'ExecStartPre=/usr/bin/docker pull web', ...lines, '[X-Fleet]', ...asks, ''].join('\n')
+  return { when: { at }, do: 'start-unit', machine: 'm1', unit, file }
+}
+
+function trial(lines: readonly string[], ...steps: readonly Step[]) {
   const machines = cluster({ both: 3 }).machines.map((each) => ({ ...each, fleet: { metadata: { role: 'web' } } }))
   const schedule: Schedule = {
     ...{ seatrial: 'schedule', version: 1, seed: 1, topology: { machines } },
     tuning: { ...QUICK, stormMs: 60_000, fleet: QUICK_FLEET },
-    steps: [{ when: { at: 0 }, do: 'start-unit', machine: 'm1', unit: 'web.service', file }, step],
+    steps: [start('web.service', 0, lines, 'MachineMetadata=role=web'), ...steps],
   }
-  const { judgement, recording } = runTrialNow(simWorld, schedule, reference)
+  return runTrialNow(simWorld, schedule, reference)
+}
+
+function tried(lines: readonly string[], step: Step) {
+  const { judgement, recording } = trial(lines, step)
   const places = new Set(
     recording.events.flatMap((event) => (event.kind === 'unit.container-up' ? [event.machine] : [])),
   )
@@ -58,4 +66,16 @@ test.each<[string, readonly string[], Step]>([
   ['is a helper', ['ExecStartPre=/usr/bin/docker run -d proxy', run('--rm')], MOVED],
 ])('a container that %s is none', (_, lines, step) => {
   expect(tried(lines, step)).toMatchObject({ kind: 'holds' })
+})
+
+const RIVAL = start('db.service', 8_000, ['ExecStart=/usr/bin/docker run --rm web'], 'Conflicts=web.*')
+
+test.each([
+  ['stop-unit', [], ['fleet-settles']],
+  ['destroy-unit', [], ['fleet-settles']],
+  ['unload-unit', [RIVAL], ['conflicts-respected', 'fleet-settles']],
+] as const)('a container that outlives %s is seen', (order, more, broken) => {
+  const steps = [{ when, do: order, machine: 'm1', unit: 'web.service' }, ...more]
+  expect(violatedBy(trial(DETACHED, ...steps).judgement)).toEqual(broken)
+  expect(violatedBy(trial([...DETACHED, CLEARED], ...steps).judgement)).toEqual([])
 })

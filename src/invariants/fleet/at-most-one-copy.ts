@@ -1,4 +1,4 @@
-import { containerLeft } from './container-left.ts'
+import { containerLeftAsCopy } from './container-left.ts'
 import { type Copy, copiesOf, endOf, groupedBy, pairsOf } from './copies.ts'
 import { held, type Invariant, violated } from '../invariant.ts'
 import { clock } from '../history/clock.ts'
@@ -33,7 +33,7 @@ export const atMostOneCopy: Invariant = {
         })
       }
     }
-    const left = containerLeft(view, (copy) => !isGlobal(view, copy))
+    const left = containerLeftAsCopy(view)
     return left ? violated(left) : held(singles.size)
   },
 }

@@ -1,4 +1,5 @@
 import type { Snapshot } from '../../fleet/snapshot.ts'
+import { containerLeftAsRival } from './container-left.ts'
 import { copiesOf, groupedBy, pairsOf } from './copies.ts'
 import { held, type Invariant, violated } from '../invariant.ts'
 import { clock } from '../history/clock.ts'
@@ -15,7 +16,8 @@ export const conflictsRespected: Invariant = {
   cases: 'conflicting unit',
   judge(view) {
     const conflicting = conflictingIn(view)
-    const found = conflicting.size === 0 ? undefined : (wronglyScheduled(view) ?? wronglyRun(view))
+    const found =
+      conflicting.size === 0 ? undefined : (wronglyScheduled(view) ?? wronglyRun(view) ?? containerLeftAsRival(view))
     return found ? violated(found) : held(conflicting.size)
   },
 }

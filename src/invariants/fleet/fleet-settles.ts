@@ -1,5 +1,6 @@
 import { nameInfo } from '../../fleet/unit-file/names.ts'
 import type { Event, MachineId } from '../../history/event.ts'
+import { containerLeftInTheEnd } from './container-left.ts'
 import { eventSince, fleetAtEnd, type Gone, goneAtEnd, judgeAtEnd } from './fleet-at-end.ts'
 import { FleetState } from './fleet-state.ts'
 import { held, type Invariant, undecided, violated } from '../invariant.ts'
@@ -28,6 +29,8 @@ export const fleetSettles: Invariant = {
       if (fleetAtEnd(view).firstPending((machine) => gone.has(machine)) === undefined) {
         const left = leftWithoutEngine(view)
         if (left !== undefined) return violated({ says: left, at: judged.at, events: [judged.id] })
+        const container = containerLeftInTheEnd(view, judged.at)
+        if (container) return violated(container)
         const wrong = plainlyWrong(view, { settle, judged })
         return wrong === undefined
           ? held(placeable(view))
