@@ -60,7 +60,7 @@ class Manager implements RunningManager {
   }
 
   isStopping(name: UnitName): boolean {
-    return this.#jobs.isToStop(name)
+    return this.#jobs.isToStop(name) || this.#units.get(name)?.run.stopping === true
   }
 
   isLeaving(name: UnitName): boolean {

@@ -40,6 +40,15 @@ describe('a stop', () => {
     expect([bench.state(A), bench.unit(A)?.alive]).toEqual(['loaded failed/failed', false])
   })
 
+  test('is known before it shows, while a process is being started', () => {
+    const bench = new ManagerBench()
+    bench.launch(A, service('ExecStart=app'))
+    bench.do(bench.manager.stop(A))
+    expect([bench.state(A), bench.manager.isStopping?.(A)]).toEqual(['loaded activating/start', true])
+    bench.pass(1_000)
+    expect([bench.state(A), bench.manager.isStopping?.(A)]).toEqual(['loaded inactive/dead', false])
+  })
+
   test('is waited for by a start', () => {
     const bench = launched('ExecStart=app --stop-ms 1000')
     bench.pass(100)

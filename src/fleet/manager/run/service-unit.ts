@@ -56,6 +56,10 @@ export class ServiceUnit implements UnitRun {
     return this.#startAsked || this.#begins
   }
 
+  get stopping(): boolean {
+    return this.#unit.stopAsked && !this.#startAsked && !this.#hasEnded
+  }
+
   get answers(): boolean | undefined {
     const answers = this.#unit.main?.answers ?? null
     return answers === null ? undefined : answers !== 'silent'

@@ -65,6 +65,10 @@ export class TriggerUnit<Definition> implements UnitRun {
     return this.#wanted && this.active !== 'active'
   }
 
+  get stopping(): boolean {
+    return !this.#wanted && !this.atRest
+  }
+
   *start(): Program<void> {
     this.#wanted = true
     yield* this.reconsider()

@@ -42,6 +42,8 @@ export interface UnitRun {
   readonly atRest: boolean
   /** A start was asked for, and how it comes out is not known yet. */
   readonly starting: boolean
+  /** The last order was a stop, which need not show yet, and it is not at its end. Absent: a stop shows at once. */
+  readonly stopping?: boolean
   /** Its last start was refused, as one too many. Absent: it has no limit. */
   readonly isAtStartLimit?: boolean
   /** See ManagedUnit. */
