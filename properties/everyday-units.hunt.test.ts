@@ -11,6 +11,9 @@ import { simWorld } from '../src/worlds/sim/sim-world.ts'
 
 const APP = '[Service]\nExecStart=/usr/bin/app --stop-ms 300\n'
 const JOB = '[Service]\nType=oneshot\nExecStart=/usr/bin/sleep 1\n'
+/** Its container is gone after every stop that systemd makes. */
+const container = (flags: string): string =>
+  `[Service]\nExecStartPre=-/usr/bin/docker rm -f %p\nExecStart=/usr/bin/docker run --name %p ${flags} shop\nExecStopPost=-/usr/bin/docker rm -f %p\n`
 const needing = (other: string): string =>
   `[Unit]\nRequires=${other}\nAfter=${other}\n${APP}[X-Fleet]\nMachineOf=${other}\n`
 
@@ -18,6 +21,10 @@ const SCHEDULES = 100
 
 test.each<[string, Readonly<Record<string, string>>]>([
   ['a mount', { 'data.mount': '[Mount]\nWhat=/dev/sdb\nWhere=/data\n', 'a.service': needing('data.mount') }],
+  [
+    'containers',
+    { 'web.service': container('-p 80:80'), 'db.service': `${container('-d')}Type=oneshot\nRemainAfterExit=yes\n` },
+  ],
   ['a job that remains', { 'b.service': `${JOB}RemainAfterExit=yes\n`, 'a.service': needing('b.service') }],
   [
     'a dependency that fails',

@@ -171,6 +171,10 @@ export const nextVersionOf = ({ name, text }: DrawnUnit): DrawnUnit => ({
 export const startsOf = ({ name, text }: DrawnUnit): readonly string[] =>
   tiesOf({ name, options: parseTypedUnitFile(text) }).starts
 
+/** The units without which systemd does not start it. */
+export const needsOf = ({ name, text }: DrawnUnit): readonly string[] =>
+  tiesOf({ name, options: parseTypedUnitFile(text) }).needs
+
 /** The units that have to be on its machine (`MachineOf`). */
 export const peersOf = ({ name, text }: DrawnUnit): readonly string[] =>
   requirementsOf(name, parseTypedUnitFile(text)).peers

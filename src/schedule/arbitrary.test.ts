@@ -254,7 +254,11 @@ test('but for one whose peer was not drawn, also in turn', () => {
     { name: 'c.service', text: follows('b.service') },
   ])
   const excusedWith = new Map<string, string>()
-  for (const schedule of fc.sample(scheduleArbitrary({ fleet: 'always', units }), { numRuns: 200, seed: 1 })) {
+  for (const schedule of fc.sample(scheduleArbitrary({ fleet: 'always', units, maxSteps: 6 }), {
+    numRuns: 200,
+    seed: 1,
+  })) {
+    if (schedule.steps.some((step) => /^(submit|unload|destroy)-unit$/.test(step.do))) continue
     const letters = (names: readonly string[] = []) =>
       names
         .map((name) => name.charAt(0))

@@ -12,16 +12,10 @@ import { barrageArbitrary } from './barrage-arbitrary.ts'
 import { policed } from './calendar-arbitrary.ts'
 import { withChannels } from './channels-arbitrary.ts'
 import { withDisabledEngines } from './disabled-engine-arbitrary.ts'
-import {
-  withFleet,
-  withFleetTimesIfNeeded,
-  withHabits,
-  withNeededLoaded,
-  withoutDuty,
-  withoutDutyAlone,
-} from './fleet-arbitrary.ts'
+import { withFleet, withFleetTimesIfNeeded, withHabits, withNeededLoaded, withoutDuty } from './fleet-arbitrary.ts'
 import { withTimeForFloors } from './left-behind-arbitrary.ts'
 import { withLateChanges } from './late-changes-arbitrary.ts'
+import { withNeeded, withoutDutyAlone } from './needed-units.ts'
 import { atAnyEdge } from './own-calendar.ts'
 import { type Limits, stepsFor, withItsPolicy } from './own-policy.ts'
 import { atPace, edgesOf, pacedFor } from './own-times.ts'
@@ -159,8 +153,10 @@ function schedulesOf(options: ScheduleOptions): fc.Arbitrary<Schedule> {
   const ofEveryKind = mayBeCalm ? fc.oneof({ weight: 7, arbitrary: storms }, fc.noBias(calmDays)) : storms
   const whole = maxSteps === undefined ? ofEveryKind : stories
   const drawn = topology ? whole : whole.map(withDisabledEngines)
-  if (units !== SAMPLE_UNITS) return drawn.map(withoutDutyAlone) // a person's own units are to run as they are
-  return drawn.map(withNeededLoaded).map(withHabits).map(withoutDuty)
+  if (units === SAMPLE_UNITS) return drawn.map(withNeededLoaded).map(withHabits).map(withoutDuty)
+  // a person's own units are to run as they are
+  const together = maxSteps === undefined ? drawn.map((schedule) => withNeeded(schedule, units.own)) : drawn
+  return together.map((schedule) => withoutDutyAlone(schedule, units.own))
 }
 
 function settings(options: ScheduleOptions): fc.Arbitrary<Setting> {

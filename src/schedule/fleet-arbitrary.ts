@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { HABITS } from '../actions/as-written.ts'
-import { peersOf, startsOf, type UnitPool, type Units } from '../actions/unit-pool.ts'
+import { startsOf, type UnitPool, type Units } from '../actions/unit-pool.ts'
 import { type DrawnUnit, drawnNames } from '../actions/units-arbitrary.ts'
 import { startUnitAction, submitUnitAction } from '../actions/units.ts'
 import type { Setting } from '../machine/setting.ts'
@@ -95,17 +95,7 @@ export function withoutDuty(schedule: Schedule): Schedule {
   return excusing(schedule, named)
 }
 
-/** The schedule, which says so of those of a person's own units whose peers were not drawn: that is no mistake in their files. */
-export function withoutDutyAlone(schedule: Schedule): Schedule {
-  const peers = new Map(unitsOf(schedule).map((unit) => [unit.name, peersOf(unit)]))
-  const naming = (isMeant: (peer: string) => boolean) =>
-    [...peers.keys()].filter((name) => peers.get(name)?.some(isMeant))
-  const alone = new Set(naming((peer) => !peers.has(peer)))
-  for (const name of alone) for (const next of naming((peer) => peer === name)) alone.add(next)
-  return excusing(schedule, alone)
-}
-
-const excusing = (schedule: Schedule, units: ReadonlySet<string>): Schedule =>
+export const excusing = (schedule: Schedule, units: ReadonlySet<string>): Schedule =>
   units.size === 0 ? schedule : { ...schedule, expect: { violated: [], notRunning: [...units].toSorted() } }
 
 /**

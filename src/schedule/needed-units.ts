@@ -1,0 +1,54 @@
+// A person's own units are drawn one by one, but many run only beside others: their peers (`MachineOf=`), and what they require.
+// Alone, such a unit would try nothing, and its schedule would be undecided through no mistake in its file.
+
+import { needsOf, peersOf, templateOf, type Units } from '../actions/unit-pool.ts'
+import { below, scattered } from './chance.ts'
+import { excusing } from './fleet-arbitrary.ts'
+import type { Schedule, Step } from './schedule.ts'
+import { unitsOf } from './with-units.ts'
+
+type Own = Units['own']
+
+/** A template may need ever new instances of itself. */
+const MOST_UNITS = 100
+
+/** What a unit needs is started along with it, unless a step brings that. One schedule in eight leaves it waiting. */
+export function withNeeded(schedule: Schedule, own: Own): Schedule {
+  if (below(8, scattered(schedule.seed), 112) === 0) return schedule
+  const brought = new Set(unitsOf(schedule).map(({ name }) => name))
+  const steps: Step[] = [...schedule.steps]
+  // also those that are added here
+  for (const step of steps) {
+    if ((step.do !== 'start-unit' && step.do !== 'load-unit') || step.file === undefined) continue
+    const asked = { name: step.unit, text: step.file }
+    for (const unit of [...peersOf(asked), ...needsOf(asked)]) {
+      const file = textOf(own, unit)
+      if (file === undefined || brought.has(unit) || brought.size >= MOST_UNITS) continue
+      brought.add(unit)
+      steps.push({ ...step, unit, file })
+    }
+  }
+  return { ...schedule, steps }
+}
+
+/** The schedule, which says that a unit need not run if no step loads one that it needs, or a step takes that away. */
+export function withoutDutyAlone(schedule: Schedule, own: Own): Schedule {
+  const subjects = (...kinds: readonly Step['do'][]): ReadonlySet<string> =>
+    new Set(schedule.steps.flatMap((step) => ('unit' in step && kinds.includes(step.do) ? step.unit : [])))
+  const [loaded, taken] = [subjects('start-unit', 'load-unit'), subjects('unload-unit', 'destroy-unit')]
+  const needs = unitsOf(schedule).map((unit) => {
+    // what is required and has no file is the machine's own, as docker.service is
+    const others = [...peersOf(unit), ...needsOf(unit).filter((other) => textOf(own, other) !== undefined)]
+    return { name: unit.name, others }
+  })
+  const needing = (isMeant: (other: string) => boolean): readonly string[] =>
+    needs.flatMap(({ name, others }) => (others.some(isMeant) ? name : []))
+  const alone = new Set(needing((other) => !loaded.has(other) || taken.has(other)))
+  for (const name of alone) for (const next of needing((other) => other === name)) alone.add(next)
+  return excusing(schedule, alone)
+}
+
+function textOf(own: Own, unit: string): string | undefined {
+  const named = (wanted: string | undefined) => own?.files.find(({ name }) => name === wanted)
+  return (named(unit) ?? named(templateOf(unit)))?.text
+}
