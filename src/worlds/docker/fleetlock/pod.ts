@@ -3,7 +3,6 @@
 
 import type { ContainerCreateOptions } from 'dockerode'
 import type Dockerode from 'dockerode'
-import type { Proxy } from 'toxiproxy-node-client'
 import { fleetLockConfig } from '../../../machine/fleetlock.ts'
 import { FLEETLOCK_HOST } from '../../../machine/topology.ts'
 import {
@@ -18,6 +17,7 @@ import { allOf, startServerNic } from '../provisioning/pods.ts'
 import { inServerPod, ofMachine, serverConfig, serverNicOptions } from '../provisioning/server-options.ts'
 import { createTheirs } from '../theirs/program.ts'
 import type { TheirFleetLock } from './theirs.ts'
+import type { Toxics } from '../machines/toxics.ts'
 
 export interface LockServerPod {
   readonly nic: Dockerode.Container
@@ -25,7 +25,7 @@ export interface LockServerPod {
   /** Absent: the server is the platform's own. */
   readonly theirs: { readonly program: TheirFleetLock; readonly witness: Dockerode.Container } | undefined
   /** The proxy through which machines reach the server. */
-  readonly proxy: Proxy
+  readonly proxy: Toxics
   /** From the server to the members of the store. */
   readonly links: readonly LinkProxy[]
   readonly url: (port: number) => string

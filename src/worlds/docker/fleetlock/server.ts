@@ -108,7 +108,7 @@ export class LockServer implements Disposable {
         return this.#process.hang()
       case 'slow': {
         const attributes = { latency: SLOW_MS, jitter: 0 }
-        const toxic = await this.#options.pod.proxy.addToxic<unknown>({
+        const toxic = await this.#options.pod.proxy.addToxic({
           ...{ name: how, type: 'latency', stream: 'downstream', toxicity: 1, attributes },
         })
         return () => toxic.remove()

@@ -1,5 +1,4 @@
 import { describe, expect, test } from '@jest/globals'
-import type { Proxy } from 'toxiproxy-node-client'
 import { type LinkProxy, Links } from './links.ts'
 
 /** A proxy without a server: it keeps its toxics by name. */
@@ -36,7 +35,7 @@ function bench() {
         if (kind === 'peer' && machine === member) continue
         const proxy = new FakeProxy()
         proxies.set(`${machine} ${kind} ${member}`, proxy)
-        linkProxies.push({ machine, member, kind, proxy: proxy as unknown as Proxy })
+        linkProxies.push({ machine, member, kind, proxy })
       }
     }
   }

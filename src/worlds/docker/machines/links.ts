@@ -7,9 +7,9 @@
 // accepts every connection, so that a new connection to a machine without power gets no answer, instead of being refused. When
 // a direction is unblocked, the connections that were open meanwhile are closed: data was lost, so both ends must reconnect.
 
-import type { Proxy, Toxic } from 'toxiproxy-node-client'
 import type { MachineId } from '../../../history/event.ts'
 import type { CutDirection, CutId, Slowness } from '../../world.ts'
+import type { AddedToxic, Toxics } from './toxics.ts'
 
 type Direction = 'upstream' | 'downstream'
 
@@ -18,7 +18,7 @@ export interface LinkProxy {
   readonly machine: MachineId
   readonly member: MachineId
   readonly kind: 'client' | 'peer'
-  readonly proxy: Proxy
+  readonly proxy: Toxics
 }
 
 /** Longer than any run. */
@@ -113,7 +113,7 @@ export class Links {
     const toxics = await Promise.all(
       links.flatMap(({ proxy }) =>
         bothWays.map((stream) =>
-          proxy.addToxic<unknown>({ name: `slow-${id}-${stream}`, type: 'latency', stream, toxicity: 1, attributes }),
+          proxy.addToxic({ name: `slow-${id}-${stream}`, type: 'latency', stream, toxicity: 1, attributes }),
         ),
       ),
     )
@@ -142,14 +142,14 @@ export class Links {
 
 /** One direction of a proxy. It is blocked while there is a reason for that. */
 class BlockableStream {
-  readonly #proxy: Proxy
+  readonly #proxy: Toxics
   readonly #direction: Direction
   readonly #reasons = new Set<string>()
-  #toxics: readonly Toxic<unknown>[] = []
+  #toxics: readonly AddedToxic[] = []
   /** The changes run one after the other. If one fails, only its caller is told. */
   #last: Promise<void> = Promise.resolve()
 
-  constructor(proxy: Proxy, direction: Direction) {
+  constructor(proxy: Toxics, direction: Direction) {
     this.#proxy = proxy
     this.#direction = direction
   }
@@ -183,8 +183,8 @@ class BlockableStream {
     this.#toxics = [timeout, await this.#add('slow_close', { delay: FOREVER_MS })]
   }
 
-  #add(type: 'timeout' | 'slow_close', attributes: object): Promise<Toxic<unknown>> {
+  #add(type: 'timeout' | 'slow_close', attributes: object): Promise<AddedToxic> {
     const name = `${type}-${this.#direction}`
-    return this.#proxy.addToxic<unknown>({ name, type, stream: this.#direction, toxicity: 1, attributes })
+    return this.#proxy.addToxic({ name, type, stream: this.#direction, toxicity: 1, attributes })
   }
 }

@@ -3,7 +3,6 @@
 
 import type Dockerode from 'dockerode'
 import type { MachineId } from '../../../history/event.ts'
-import type { Proxy } from 'toxiproxy-node-client'
 import { type MachineSpec, UPDATES_HOST } from '../../../machine/topology.ts'
 import type { ServerHost } from '../../world.ts'
 import type { LinkProxy } from '../machines/links.ts'
@@ -28,6 +27,7 @@ import { createProxies, createServerProxy } from './proxies.ts'
 import { createTheirs } from '../theirs/program.ts'
 import type { TheirUpdates } from '../updates/theirs.ts'
 import { inServerPod, serverNicOptions, updatesOptions } from './server-options.ts'
+import type { Toxics } from '../machines/toxics.ts'
 
 export interface Pod {
   readonly spec: MachineSpec
@@ -44,7 +44,7 @@ export interface Pod {
 
 export interface UpdatesPod {
   /** The proxy through which machines reach the server. */
-  readonly proxy: Proxy
+  readonly proxy: Toxics
   /** From the server to the members of the store. */
   readonly links: readonly LinkProxy[]
   readonly nic: Dockerode.Container

@@ -1,10 +1,11 @@
 // Waits until the Toxiproxy of a nic answers, and creates the machine's proxies in it.
 
-import toxiproxyClient, { type Proxy, type Toxiproxy as ToxiproxyType } from 'toxiproxy-node-client' // CommonJS: no named exports
+import toxiproxyClient, { type Toxiproxy as ToxiproxyType } from 'toxiproxy-node-client' // CommonJS: no named exports
 import { type MachineSpec, type Topology } from '../../../machine/topology.ts'
 import { PortsOutOfReach } from '../engine/port-host.ts'
 import { onceItListens } from '../http/once-it-listens.ts'
 import type { LinkProxy } from '../machines/links.ts'
+import { type Toxics, toxicsOf } from '../machines/toxics.ts'
 import { clientProxyPort, ETCD_CLIENT_PORT, ETCD_PEER_PORT, peerProxyPort } from '../in-container/config.ts'
 import { isMember, membersIn } from './machine-options.ts'
 
@@ -60,15 +61,15 @@ export async function createProxies(
   return links.map(({ member, kind }) => {
     const proxy = proxies[`${kind}-${member}`]
     if (!proxy) throw new Error(`Toxiproxy of ${spec.id} did not create the proxy to ${kind} ${member}`)
-    return { machine: spec.id, member, kind, proxy }
+    return { machine: spec.id, member, kind, proxy: toxicsOf(proxy) }
   })
 }
 
 /** The proxy through which machines reach a server that listens in the same network namespace. */
-export async function createServerProxy(api: string, name: string, port: number, listens: number): Promise<Proxy> {
+export async function createServerProxy(api: string, name: string, port: number, listens: number): Promise<Toxics> {
   const toxiproxy = new Toxiproxy(api)
   await untilAnswers(toxiproxy)
-  return toxiproxy.createProxy({ name, listen: `0.0.0.0:${port}`, upstream: `127.0.0.1:${listens}` })
+  return toxicsOf(await toxiproxy.createProxy({ name, listen: `0.0.0.0:${port}`, upstream: `127.0.0.1:${listens}` }))
 }
 
 async function untilAnswers(toxiproxy: ToxiproxyType): Promise<void> {

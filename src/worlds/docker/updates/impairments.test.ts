@@ -1,6 +1,5 @@
 import { describe, expect, test } from '@jest/globals'
 import fc from 'fast-check'
-import type { Proxy } from 'toxiproxy-node-client'
 import { type CutId, type Impairment, IMPAIRMENTS } from '../../world.ts'
 import { Impairments } from './impairments.ts'
 
@@ -24,7 +23,7 @@ function bench() {
     },
   }
   const impairments = new Impairments({
-    proxy: proxy as unknown as Pick<Proxy, 'addToxic'>,
+    proxy,
     corrupt: async (wrong) => {
       await turn()
       corrupted = wrong

@@ -1,9 +1,9 @@
 // Faults between machines and the update server. Each kind is active for as long as at least one fault needs it. All but
 // `corrupted` are toxics on the proxy through which machines reach the server.
 
-import type { Proxy, Toxic } from 'toxiproxy-node-client'
 import type { CutId, Impairment } from '../../world.ts'
 import { Queue } from '../machines/queue.ts'
+import type { AddedToxic, Toxics } from '../machines/toxics.ts'
 
 interface Described {
   readonly type: 'timeout' | 'latency' | 'bandwidth' | 'limit_data'
@@ -30,7 +30,7 @@ const TOXICS: Readonly<Record<Exclude<Impairment, 'corrupted'>, readonly Describ
 }
 
 export interface ImpairmentsOptions {
-  readonly proxy: Pick<Proxy, 'addToxic'>
+  readonly proxy: Toxics
   /** Switches corrupted payloads on or off. */
   readonly corrupt: (wrong: boolean) => Promise<void>
   /** Kills the server too while it is `down`, and returns what starts it again; absent: it is only out of reach. */
@@ -82,10 +82,10 @@ export class Impairments {
       await corrupt(true)
       return () => corrupt(false)
     }
-    const added: Toxic<unknown>[] = []
+    const added: AddedToxic[] = []
     for (const { type, stream, attributes } of TOXICS[how]) {
       const name = `${how}-${type}-${stream}`
-      added.push(await proxy.addToxic<unknown>({ name, type, stream, toxicity: 1, attributes }))
+      added.push(await proxy.addToxic({ name, type, stream, toxicity: 1, attributes }))
     }
     const startAgain = how === 'down' ? await kill?.() : undefined
     return async () => {

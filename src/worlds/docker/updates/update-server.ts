@@ -1,7 +1,6 @@
 // The harness's handle on the run's update server: it uploads payloads, impairs the connection of machines, and probes the server
 // as a machine would.
 
-import type { Proxy } from 'toxiproxy-node-client'
 import { packageName } from '../../../updates/server/manifest.ts'
 import type { Behaviour, CutId, DeclaredRelease, Impairment, UpdatesProbe } from '../../world.ts'
 import { onceItListens } from '../http/once-it-listens.ts'
@@ -12,11 +11,12 @@ import { Impairments } from './impairments.ts'
 import { CANARY, CANARY_NAME, probeUpdates } from './probe.ts'
 import type { Releases } from './releases.ts'
 import type { TheirUpdates } from './theirs.ts'
+import type { Toxics } from '../machines/toxics.ts'
 
 export interface UpdateServerHandleOptions {
   /** Where a port of its pod is published on the host. */
   readonly url: (port: number) => string
-  readonly proxy: Pick<Proxy, 'addToxic'>
+  readonly proxy: Toxics
   readonly releases: Pick<Releases, 'build'>
   /** Somebody else's server; absent: it is the platform's own. */
   readonly theirs?: { readonly program: TheirUpdates } | undefined
