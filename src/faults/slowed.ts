@@ -37,7 +37,11 @@ export function slowed({ cuts, how, name, member, time }: SlowedLinks, tuning: T
     return { verdict: 'inconclusive', evidence: `${name} ${runs ? 'does not answer' : 'is not running'}` }
   }
   return {
-    begun: () => observed('slow'),
+    *begun() {
+      const first = yield* observed('slow')
+      // a real proxy lets go of what it holds back at the moment when another fault of that link begins or ends
+      return first.verdict === 'unseen' ? yield* observed('slow') : first
+    },
     *mend() {
       for (const cut of cuts) yield* mend(cut)
     },
