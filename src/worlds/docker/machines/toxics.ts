@@ -55,7 +55,7 @@ class Chain {
     entry.isOver = true
     const entries = this.#entries
     if (entry !== entries.at(-1) && !CLOSING.has(entry.wanted.type)) {
-      await entry.toxic.update({ attributes: entry.wanted.attributes, toxicity: 0 })
+      await entry.toxic.update({ ...entry.wanted, toxicity: 0 })
       return
     }
     const kept = entries.slice(0, entries.indexOf(entry)).findLastIndex(({ isOver }) => !isOver) + 1
