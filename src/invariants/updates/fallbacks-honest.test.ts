@@ -29,3 +29,15 @@ test.each<[string, (story: Story) => unknown]>([
 ])('it holds for one that %s', (_, happens) => {
   expect(about(judgedAfter(happens), ID)).toEqual({ kind: 'holds', judged: 1 })
 })
+
+test.each([
+  [1, expect.stringMatching(/ and given 1 of its 3 tries\.$/)],
+  [2, expect.stringMatching(/ and given 2 of its 3 tries\.$/)],
+  [3, ''],
+])('of three tries a release is given %d', (times, sentence) => {
+  const judgement = judgedAfter((story) => {
+    story.tries(3)
+    for (let boot = 0; boot < times; boot++) story.start('m0', 'b', '1.1.0')
+  })
+  expect(says(judgement, ID)).toEqual(sentence)
+})

@@ -10,29 +10,32 @@ import { each, type Invariant } from '../invariant.ts'
  */
 export const fallbacksHonest: Invariant = {
   id: 'fallbacks-honest',
-  promise: 'A machine says that it fell back from a release only if it has tried to boot that.',
+  promise: 'A machine says that it fell back from a release only if it has tried to boot that, as often as it was to.',
   nature: 'safety',
   cases: 'fallback',
   judge: (view) =>
     each(eventsOf(view, 'update.rolled-back'), (said) => {
       const { machine, version, at, id } = said
-      const written = untriedUntil(said, traceOf(view, machine))
-      if (written === undefined) return undefined
-      const says = `${machine} said at ${clock(at)} that it had fallen back from ${version}, which it had written at ${clock(written.at)} and never booted.`
+      const given = view.tuning.updates?.bootTries ?? 1
+      const tried = triedUntil(said, traceOf(view, machine))
+      if (tried === undefined || tried.times >= given) return undefined
+      const { written, times } = tried
+      const booted = times === 0 ? 'never booted' : `given ${times} of its ${given} tries`
+      const says = `${machine} said at ${clock(at)} that it had fallen back from ${version}, which it had written at ${clock(written.at)} and ${booted}.`
       return { says, at, events: [written.id, id] }
     }),
 }
 
-/** When the release was written, if no boot since can have been one of it. */
-export function untriedUntil(
+/** When the release was written, and how many boots since can have been of it. */
+export function triedUntil(
   said: EventOf<'update.rolled-back'>,
   trace: readonly MachineEvent[],
-): MachineEvent | undefined {
+): { readonly written: MachineEvent; readonly times: number } | undefined {
   const before = trace.slice(0, trace.indexOf(said))
-  const from = before.findLastIndex((event) => event.kind === 'slot.written' && event.version === said.version)
-  if (from === -1) return undefined
-  const since = before.slice(from)
+  const written = before.findLast((event) => event.kind === 'slot.written' && event.version === said.version)
+  if (written === undefined) return undefined
+  const since = before.slice(before.indexOf(written))
   const boots = since.filter(({ kind }) => kind === 'boot.started')
   const ofOthers = since.filter((event) => event.kind === 'boot.slot' && event.version !== said.version)
-  return boots.length === ofOthers.length ? since[0] : undefined
+  return { written, times: boots.length - ofOthers.length }
 }

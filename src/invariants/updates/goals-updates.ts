@@ -6,7 +6,7 @@ import { configurationsOf } from '../history/configurations.ts'
 import { CHANNEL_ORDER, channelOf, packageOf } from '../rules/catalogue.ts'
 import { beginsUpdate } from './begins-update.ts'
 import { failuresOf } from './failures.ts'
-import { untriedUntil } from './fallbacks-honest.ts'
+import { triedUntil } from './fallbacks-honest.ts'
 import type { Goal } from '../goal.ts'
 import { instancesOf } from './instances.ts'
 import { eventsAmong, eventsOf, hasSlots } from '../history/kinds.ts'
@@ -21,7 +21,10 @@ export const updateGoals: readonly Goal[] = [
     met(view) {
       const all = [...failuresOf(view).failed.values()]
         .flatMap((versions) => [...versions.values()])
-        .filter((event) => event.kind !== 'update.rolled-back' || !untriedUntil(event, traceOf(view, event.machine)))
+        .filter(
+          (event) =>
+            event.kind !== 'update.rolled-back' || triedUntil(event, traceOf(view, event.machine))?.times !== 0,
+        )
       return all.reduce<Event | undefined>((first, event) => (first && first.at <= event.at ? first : event), undefined)
     },
   },
