@@ -96,6 +96,13 @@ describe('broken-off-resumed', () => {
       /^m0 was told at .* to wait for its update to 2\.0\.0, which it had begun at /,
     ))
 
+  test('is violated by a machine that comes back from another channel, and is to wait there', () => {
+    const story = begun()
+    story.tell('m0', { kind: 'update.checked', machine: 'm0', track: 'beta', result: 'no-update' })
+    const judgement = story.denied('m0', APP_STATUS.updateInProgress).judged()
+    expect(violatedBy(judgement)).toContain('broken-off-resumed')
+  })
+
   test('says nothing of one that is installed and waits for its reboot', () => {
     const story = offered().grant('m0', '2.0.0').install('m0', '2.0.0')
     expect(violatedBy(story.denied('m0', APP_STATUS.updateInProgress).judged())).toEqual([])

@@ -37,32 +37,38 @@ const TELLING = [
   'machine.configured',
 ] as const
 
+interface Open {
+  /** The track that answered last: what is installed or fails is its update. */
+  track?: string
+  /** By track. */
+  readonly begun: Map<string, Checked>
+}
+
 /**
- * Updates that were begun and came to no end, each with what the machine was told next. A machine that asked for another track
- * since had left it. One that comes back says that it is at no update, but that may overtake an earlier report that got no answer.
+ * Updates that were begun and came to no end, each with what the machine was told next on that track. One that comes back to a
+ * track says that it is at no update, but that may overtake an earlier report that got no answer.
  */
 function* brokenOff(view: View): Generator<{ readonly begun: Checked; readonly checked: Checked }> {
   if (!hasSlots(view)) return
-  const open = new Map<MachineId, Checked>()
+  const machines = new Map<MachineId, Open>()
   const unanswered = new Set<Checked>()
   for (const event of eventsAmong(view, ...TELLING)) {
-    const { machine } = event
-    const begun = open.get(machine)
+    const open = machines.get(event.machine) ?? { begun: new Map<string, Checked>() }
+    machines.set(event.machine, open)
     if (event.kind === 'answer.lost') {
-      if (begun) unanswered.add(begun)
-      continue
+      for (const begun of open.begun.values()) unanswered.add(begun)
+    } else if (event.kind === 'machine.configured') {
+      for (const [track, begun] of open.begun)
+        if (unanswered.has(begun) && event.channel !== track) open.begun.delete(track)
+    } else if (event.kind !== 'update.checked') {
+      if (open.track !== undefined) open.begun.delete(open.track)
+    } else if (event.result !== 'no-answer') {
+      const { track } = event
+      const begun = open.begun.get(track)
+      open.track = track
+      if (event.result === 'update' && (event.why === undefined || event.why === GOES_ON)) open.begun.set(track, event)
+      else open.begun.delete(track)
+      if (begun) yield { begun, checked: event }
     }
-    if (event.kind === 'machine.configured') {
-      if (begun && unanswered.has(begun) && event.channel !== begun.track) open.delete(machine)
-      continue
-    }
-    if (event.kind !== 'update.checked') {
-      open.delete(machine)
-      continue
-    }
-    if (event.result === 'no-answer') continue
-    open.delete(machine)
-    if (event.result === 'update' && (event.why === undefined || event.why === GOES_ON)) open.set(machine, event)
-    if (begun?.track === event.track) yield { begun, checked: event }
   }
 }
