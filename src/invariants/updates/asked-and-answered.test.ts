@@ -103,6 +103,13 @@ describe('broken-off-resumed', () => {
     expect(violatedBy(judgement)).toContain('broken-off-resumed')
   })
 
+  test('says nothing of one that it has installed from the other channel meanwhile', () => {
+    const story = begun()
+    story.tell('m0', { kind: 'update.checked', machine: 'm0', track: 'beta', result: 'update', version: '2.0.0' })
+    story.writing('m0', 'b', '2.0.0').written('m0', 'b', '2.0.0').installed('m0', 'b', '2.0.0')
+    expect(violatedBy(story.denied('m0', APP_STATUS.updateInProgress).judged())).not.toContain('broken-off-resumed')
+  })
+
   test('says nothing of one that is installed and waits for its reboot', () => {
     const story = offered().grant('m0', '2.0.0').install('m0', '2.0.0')
     expect(violatedBy(story.denied('m0', APP_STATUS.updateInProgress).judged())).toEqual([])

@@ -61,7 +61,10 @@ function* brokenOff(view: View): Generator<{ readonly begun: Checked; readonly c
       for (const [track, begun] of open.begun)
         if (unanswered.has(begun) && event.channel !== track) open.begun.delete(track)
     } else if (event.kind !== 'update.checked') {
-      if (open.track !== undefined) open.begun.delete(open.track)
+      // a release that waits for the reboot is in progress on each track, whichever it came from
+      const installed = event.kind === 'update.installed' ? event.version : undefined
+      for (const [track, { version }] of open.begun)
+        if (track === open.track || version === installed) open.begun.delete(track)
     } else if (event.result !== 'no-answer') {
       const { track } = event
       const begun = open.begun.get(track)
