@@ -9,7 +9,7 @@ import { RandomStream } from '../runtime/random.ts'
 import { scheduleArbitrary, type ScheduleOptions } from '../schedule/arbitrary.ts'
 import type { Schedule } from '../schedule/schedule.ts'
 import type { InstantWorld } from '../worlds/world.ts'
-import { MOST_MACHINES } from './minimise/stories.ts'
+import { FEW_MACHINES } from './minimise/cluster.ts'
 import { Rollouts } from './rollouts.ts'
 
 /** So many schedules in each. */
@@ -97,7 +97,7 @@ export function* fixedDraws(like: Schedule, platform: Platform): Generator<Sched
   const [updates, fleet] = [like.tuning.updates ? 'always' : 'never', like.tuning.fleet ? 'always' : 'never'] as const
   let left = mostFixed(like)
   for (const schedule of drawn({ platform, pace: 'quick', updates, fleet }, 0)) {
-    if (schedule.topology.machines.length > MOST_MACHINES) continue
+    if (schedule.topology.machines.length > FEW_MACHINES) continue
     yield { ...schedule, seed: 0 }
     if (--left === 0) return
   }

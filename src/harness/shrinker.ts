@@ -77,6 +77,7 @@ export class Shrinker {
       // one or two members have no quorum during any reboot of one, and that would be all that is left of the find
       leastMembers: this.#invariant === etcdQuorum.id ? 3 : 1,
       history: () => this.#failed.recording.events,
+      brokeAt: () => this.#brokeAt(),
       firstFind: (smallest) => this.#firstFind(smallest),
       stop: (smallest) => isSmallEnough(smallest) || this.#isOver(),
     })
@@ -114,6 +115,12 @@ export class Shrinker {
   /** Of the run that failed last. */
   #fingerprint(): string | undefined {
     return causeOf(this.#failed.judgement, this.#failed.recording.events, this.#invariant)?.fingerprint
+  }
+
+  /** In the run that failed last. What has not come about is missed until the end, whenever it fell due. */
+  #brokeAt(): number {
+    const broken = this.#failed.judgement.invariants.find(({ id }) => id === this.#invariant)
+    return broken?.nature === 'safety' && broken.verdict.kind === 'violated' ? broken.verdict.violation.at : Infinity
   }
 
   #isOver(): boolean {

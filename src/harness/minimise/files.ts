@@ -10,8 +10,8 @@ export const saying = (file: string, line: string): string =>
 
 const inFleet = (line: string): string => saying(PLAIN_FILE, line)
 
-/** What a program is told that fails, ends, will not stop or is slow to. */
-const HABITS = ['--exit 1', '--after-ms 300', '--ignore-term', '--stop-ms 300']
+/** What a program is told that fails, ends soon or after a short fault, will not stop or is slow to. */
+const HABITS = ['--exit 1', '--after-ms 300', '--after-ms 5000', '--ignore-term', '--stop-ms 300']
 
 /** The file with each such program in the place of its own. */
 export const withHabits = (file: string): readonly string[] =>

@@ -46,14 +46,15 @@ function withItsEngine(machine: MachineSpec): MachineSpec {
   return { ...machine, fleet }
 }
 
-/** No unit asks for metadata, on a plain cluster: a zone was often only a way to have few machines to choose from. */
+/** No unit asks for metadata or a machine, on a plain cluster: that was often only a way to have few machines to choose from. */
 export function withoutZones(search: Search): void {
   const { best } = search
   const steps = best.steps.map((step) =>
     'file' in step && step.file !== undefined
-      ? { ...step, file: step.file.replaceAll(/^MachineMetadata=.*\n?/gm, '') }
+      ? { ...step, file: step.file.replaceAll(/^Machine(?:Metadata|ID)=.*\n?/gm, '') }
       : step,
   )
+  if (JSON.stringify(steps) === JSON.stringify(best.steps)) return
   onPlainClusters({ ...best, steps }).some((candidate) => search.try(candidate))
 }
 

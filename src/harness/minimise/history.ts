@@ -7,11 +7,14 @@ import { type Step, TRIGGER_EVENTS, type When } from '../../schedule/schedule.ts
 import { delayOf } from './order.ts'
 import type { Search } from './search.ts'
 
-/** Steps whose trigger did not come, or that were skipped for another reason, go all at once. */
-export function dropSkipped(search: Search): void {
-  const { best, history } = search
-  const skipped = new Set(history.flatMap((event) => (event.kind === 'step.skipped' ? [event.step] : [])))
-  search.try({ ...best, steps: best.steps.filter((_, index) => !skipped.has(index + 1)) })
+/** Steps that came when the promise was broken already go all at once, with those that were skipped; or else these alone. */
+export function dropIdle(search: Search): void {
+  const { best, history, brokeAt } = search
+  const skipped = history.flatMap((event) => (event.kind === 'step.skipped' ? [event.step] : []))
+  const late = history.flatMap((event) => (event.kind === 'step.applied' && event.at > brokeAt ? [event.step] : []))
+  ;[[...skipped, ...late], skipped].some((idle) =>
+    search.try({ ...best, steps: best.steps.filter((_, index) => !idle.includes(index + 1)) }),
+  )
 }
 
 /** A step that only brings about what another waits for can go, if all others keep the times at which they took place. */

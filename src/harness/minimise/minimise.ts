@@ -3,16 +3,16 @@
 // get no further, since every trial costs less on what they have made smaller.
 //
 // Each find ends in the least schedule that is near where it began, and two finds of a bug seldom in the same. So the search begins once
-// more, from a failing schedule that does not depend on the find, and that end is taken unless it has more steps.
+// more, from a failing schedule that does not depend on the find, and that end is taken unless the find's is simpler and has fewer steps.
 //
 // The invariant is pinned, so that the search does not slip to another bug on the way.
 
 import type { Event } from '../../history/event.ts'
 import { type Schedule, scheduleSchema } from '../../schedule/schedule.ts'
-import { dropMachines, otherPlaces, plainCluster, plainMachines, plainTuning } from './cluster.ts'
+import { dropMachines, otherPlaces, plainCluster, plainMachines, plainTuning, smallCluster } from './cluster.ts'
 import { detoursFrom } from './detours.ts'
 import { expectingAs, otherFiles, otherWayRound, plainFleet, plainUnits, unitsFirst, withoutZones } from './fleet.ts'
-import { dropCauses, dropSkipped, onlyWaits } from './history.ts'
+import { dropCauses, dropIdle, onlyWaits } from './history.ts'
 import {
   askedLater,
   fewerWithOtherFields,
@@ -25,22 +25,12 @@ import {
 import { isSimpler } from './order.ts'
 import { askedAtOpenings } from './own-windows.ts'
 import { Search } from './search.ts'
-import {
-  FEW_STEPS,
-  oneFault,
-  otherInstants,
-  otherSteps,
-  fewerAtOtherInstants,
-  ownStories,
-  plainestStory,
-  smallerStories,
-  storiesOfOne,
-  storiesOfTwo,
-} from './stories.ts'
+import { FEW_STEPS, ownStories, plainestStory, smallerStories, storiesOfOne, storiesOfTwo } from './stories.ts'
 import { dropChunks, dropPairs, dropSingles, otherOrders, plainFields, plainKinds, plainPlaces } from './steps.ts'
 import { eachSecond, plainDelays, plainInstants, plainLengths, plainStorm } from './times.ts'
 import { configuredAlready, onePromotion, plainChannels, plainVersions, withoutPromotions } from './updates.ts'
-import { plainWindows } from './windows.ts'
+import { fewerAtOtherInstants, oneFault, otherInstants, otherSteps } from './variations.ts'
+import { plainWindows, withoutWindows } from './windows.ts'
 
 export interface Minimised {
   readonly schedule: Schedule
@@ -63,9 +53,11 @@ export interface MinimiseOptions {
   readonly stop?: (smallest: Schedule) => boolean
   /** Of the schedule that failed last, at first of the one that is given. Absent: more candidates are needed, and get less far. */
   readonly history?: () => readonly Event[]
+  /** When the promise broke in that history. Absent: at its end. */
+  readonly brokeAt?: () => number
   /**
    * Another failing schedule with the bug of this one, the same however this one came about. It is shrunk too, and handed over unless
-   * it ends with more steps. Not asked where the cluster or the files are somebody's own.
+   * the find's own end is simpler and has fewer steps. Not asked where the cluster or the files are somebody's own.
    */
   readonly firstFind?: (smallest: Schedule) => Schedule | undefined
 }
@@ -85,11 +77,12 @@ export function minimise(
     maxRuns = 3_000,
     stop = () => false,
     history = () => [],
+    brokeAt = () => Infinity,
     firstFind = () => undefined,
   }: MinimiseOptions,
 ): Minimised {
   const expecting = expectingAs(schedule)
-  const options = { keepTopology, leastMembers, maxRuns, stop, history }
+  const options = { keepTopology, leastMembers, maxRuns, stop, history, brokeAt }
   const own = new Search(schedule, (candidate) => fails(expecting(candidate)), options)
   const stages = stagesFor(keepTopology, keepFiles)
   const endOf = ({ best, runs }: Search): Minimised => ({ schedule: fieldsInOrder(expecting(best)), runs })
@@ -140,8 +133,8 @@ function onCalmDay(own: Search, stages: readonly Stage[]): Search | undefined {
 }
 
 function isNoWorse(common: Search, own: Search): boolean {
-  if (common.best.steps.length > own.best.steps.length) return false
-  return !common.spent || isSimpler(common.best, own.best) // cut short, it has ended where no other would
+  if (isSimpler(common.best, own.best)) return true // even with more steps, where the find hangs on its seed
+  return common.best.steps.length <= own.best.steps.length && !common.spent // cut short, it has ended where no other would
 }
 
 type Pass = (search: Search) => unknown
@@ -163,10 +156,12 @@ function stagesFor(keepTopology: boolean, keepFiles: boolean): readonly Stage[] 
   const ofFiles = (...passes: Stage) => (keepFiles ? [] : ofCluster(...passes))
   return [
     [
-      dropSkipped,
+      dropIdle,
+      // each of these is a trial or two, and may take hours of polling out of all that follow
+      ...ofCluster(withoutWindows, plainFleet, plainChannels, plainTuning),
       dropChunks,
       (search) => search.trySeeds(),
-      ...ofCluster(withoutPromotions, plainFleet, plainChannels, plainWindows, plainCluster, plainTuning),
+      ...ofCluster(withoutPromotions, plainWindows, smallCluster),
     ],
     [
       unitsFirst,
@@ -188,7 +183,7 @@ function stagesFor(keepTopology: boolean, keepFiles: boolean): readonly Stage[] 
       oneOrder,
       otherOrders,
       dropPairs,
-      ...ofCluster(otherPlaces, plainStorm),
+      ...ofCluster(plainCluster, otherPlaces, plainStorm),
       ...ofFiles(otherFiles, otherWayRound),
     ],
   ]

@@ -5,10 +5,10 @@
 import { phaseAt } from '../../history/phase-at.ts'
 import { isFault, notApplicable, simplerSteps } from '../../schedule/kinds.ts'
 import type { Operation, Schedule, Step } from '../../schedule/schedule.ts'
-import { onPlainClusters } from './cluster.ts'
+import { noLargerThan, onPlainClusters } from './cluster.ts'
 import { bringsUnit, withOtherFiles } from './fleet.ts'
 import { PLAIN_SEEDS, type Search } from './search.ts'
-import { anyOperation, failing, MOST_MACHINES, mostRuns } from './stories.ts'
+import { anyOperation, failing, mostRuns } from './stories.ts'
 
 /** The steps, and the steps without each one of them. */
 const orOneLess = (steps: readonly Step[]): readonly (readonly Step[])[] => [
@@ -18,7 +18,7 @@ const orOneLess = (steps: readonly Step[]): readonly (readonly Step[])[] => [
 
 const onOwnAndSmallClusters = (schedule: Schedule): readonly Schedule[] => [
   schedule,
-  ...onPlainClusters(schedule, Math.min(MOST_MACHINES, schedule.topology.machines.length)),
+  ...onPlainClusters(schedule, noLargerThan(schedule)),
 ]
 
 /** Any kind of step in the place of one, at an instant that the find has; or in the place of two, if the other is a fault. */

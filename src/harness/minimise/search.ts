@@ -18,12 +18,15 @@ export interface SearchOptions {
   readonly maxRuns: number
   readonly stop: (best: Schedule) => boolean
   readonly history: () => readonly Event[]
+  readonly brokeAt: () => number
 }
 
 export class Search {
   best: Schedule
   /** Of the best schedule; empty where the caller does not tell. */
   history: readonly Event[]
+  /** When the promise broke in it. */
+  brokeAt: number
   #isNormal = false
   readonly #fails: (candidate: Schedule) => boolean
   readonly #options: SearchOptions
@@ -33,6 +36,7 @@ export class Search {
   constructor(schedule: Schedule, fails: (candidate: Schedule) => boolean, options: SearchOptions) {
     this.best = schedule
     this.history = options.history()
+    this.brokeAt = options.brokeAt()
     this.#fails = fails
     this.#options = options
   }
@@ -81,6 +85,7 @@ export class Search {
     }
     this.best = candidate
     this.history = this.#options.history()
+    this.brokeAt = this.#options.brokeAt()
     return true
   }
 

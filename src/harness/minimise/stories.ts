@@ -4,15 +4,13 @@
 
 import { LADDER } from '../../actions/versions.ts'
 import type { MachineSpec } from '../../machine/topology.ts'
-import { isFault, notApplicable, plainSteps } from '../../schedule/kinds.ts'
+import { notApplicable, plainSteps, simplerSteps } from '../../schedule/kinds.ts'
 import type { Operation, Schedule, Step, TriggerEvent, When } from '../../schedule/schedule.ts'
-import { onPlainClusters, quickFor } from './cluster.ts'
-import { CHANGED_FILE, ODD_FILES, PLAIN_FILE, tiesTo } from './files.ts'
+import { FEW_MACHINES, onPlainClusters, quickFor } from './cluster.ts'
+import { CHANGED_FILE, ODD_FILES, PLAIN_FILE, saying, tiesTo, withHabits } from './files.ts'
 import { bringsUnit } from './fleet.ts'
 import { delayOf } from './order.ts'
 import type { Search } from './search.ts'
-
-export const MOST_MACHINES = 3
 
 /** With more steps there are too many ways to change a find. */
 export const FEW_STEPS = 4
@@ -20,10 +18,9 @@ export const FEW_STEPS = 4
 /** Of each kind of schedules so many are tried, where a trial costs little; with units or updates it takes three times as long. */
 export const mostRuns = ({ tuning }: Schedule): number => (tuning.fleet || tuning.updates ? 200 : 600)
 
-const AT_ONCE: When = { at: 0 }
-/** When what was asked for at once is answered, and when it is done. */
-const NEXT: When = { at: 100 }
-const LATER: When = { at: 1_000 }
+export const AT_ONCE: When = { at: 0 }
+/** When what was asked for at once is done. */
+export const LATER: When = { at: 1_000 }
 
 /** Before and after, and the moments at which a machine is in the middle of something. */
 export function momentsIn({ tuning }: Schedule): readonly When[] {
@@ -35,8 +32,8 @@ export function momentsIn({ tuning }: Schedule): readonly When[] {
 }
 
 /** The schedule on each small cluster, with short times. */
-const onSmallClusters = (schedule: Schedule): readonly Schedule[] =>
-  onPlainClusters({ ...schedule, seed: 0, tuning: quickFor(schedule.topology) }, MOST_MACHINES)
+export const onSmallClusters = (schedule: Schedule): readonly Schedule[] =>
+  onPlainClusters({ ...schedule, seed: 0, tuning: quickFor(schedule.topology) }, FEW_MACHINES)
 
 /** One reboot, on small clusters without units and updates. */
 function bareReboots(schedule: Schedule): readonly Schedule[] {
@@ -70,7 +67,7 @@ export function storiesOfOne(search: Search): boolean {
 /** The same with one thing that happens on their way. Absent `isWorthARun`: each is. */
 export function storiesOfTwo(search: Search, isWorthARun: (story: Schedule) => boolean = () => true): boolean {
   const setting = settingOf(search.best)
-  const pairs = setting.tuning.fleet ? told(setting, twoUnits) : []
+  const pairs = setting.tuning.fleet ? [...told(setting, twoUnits), ...unitMoves(setting)] : serverFails(setting)
   const stories = told(setting, (each) => followed(openingOf(each), each))
   const most = mostRuns(setting)
   return search.startOver(pairs.filter(isWorthARun), most / 2) || search.startOver(stories.filter(isWorthARun), most)
@@ -97,7 +94,7 @@ export function ownStories(search: Search, keepFiles: boolean): void {
   )
 }
 
-type Story = readonly Step[]
+export type Story = readonly Step[]
 
 /** Each story on each small cluster. */
 const told = (schedule: Schedule, storiesIn: (setting: Schedule) => readonly Story[]): readonly Schedule[] =>
@@ -148,63 +145,34 @@ function twoUnits(setting: Schedule): readonly Story[] {
   ])
 }
 
-/** All of the find's steps but one, at other instants and on a small cluster. */
-export function fewerAtOtherInstants(search: Search): void {
-  tryTimings(
-    search,
-    timingsOf(search.best.steps).flatMap((steps) => steps.map((_, index) => steps.toSpliced(index, 1))),
-  )
-}
-
-/** The same with all of them. */
-export function otherInstants(search: Search): void {
-  tryTimings(search, timingsOf(search.best.steps))
-}
-
-const timingsOf = (story: Story): readonly Story[] =>
-  story.reduce<readonly Story[]>(
-    (before, step) =>
-      before.flatMap((steps) => [AT_ONCE, NEXT, LATER, step.when].map((when) => [...steps, { ...step, when }])),
-    [[]],
-  )
-
-function tryTimings(search: Search, timings: readonly Story[]): void {
-  const { best } = search
-  const distinct = [...new Map(timings.map((steps) => [JSON.stringify(steps), steps])).values()]
-  const begun = distinct.filter((steps) => steps.some(({ when }) => 'at' in when && when.at === 0))
-  search.trySimplest(
-    begun.flatMap((steps) => onSmallClusters({ ...best, steps })),
-    mostRuns(best),
-  )
-}
-
-/** The find with another step in the place of one of its own, on its own cluster or on a small one. */
-export function otherSteps(search: Search): void {
-  const { best } = search
-  const others = [best, ...onSmallClusters(best)].flatMap((setting) =>
-    [...anyStep(setting), ...setting.steps.flatMap(failing)].flatMap((step) =>
-      setting.steps.flatMap((own, index) =>
-        isOpening(own, index) && own.do !== step.do ? [] : { ...setting, steps: setting.steps.with(index, step) },
-      ),
-    ),
-  )
-  search.trySimplest(others, mostRuns(best) / 2)
-}
-
-/** Without its first unit or release little is left of a find. */
-const isOpening = (step: Step, index: number): boolean => index === 0 && (bringsUnit(step) || step.do === 'publish')
-
-/** What people did in the find, with one fault in the place of all: several often do together what another does alone. */
-export function oneFault(search: Search): void {
-  const { best } = search
-  if (best.steps.filter(isFault).length < 2) return
-  const others = [best, ...onSmallClusters(best)].flatMap((setting) => {
-    const asked = setting.steps.filter((step) => !isFault(step))
-    return anyStep(setting)
-      .filter(isFault)
-      .map((fault) => ({ ...setting, steps: [...asked, fault] }))
+/** Of two machines one leaves the zone, and its unit has to move. The program has any habit, or none. */
+function unitMoves(setting: Schedule): readonly Schedule[] {
+  const zoned = saying(PLAIN_FILE, 'MachineMetadata=zone=a')
+  const machine = setting.topology.machines[0]?.id ?? ''
+  const stories = [zoned, ...withHabits(zoned)].map((file): Story => [
+    { when: AT_ONCE, do: 'start-unit', machine, unit: 'a.service', file },
+    { when: LATER, do: 'set-metadata', machine, key: 'zone', value: 'b' },
+  ])
+  return told(setting, () => stories).flatMap((story) => {
+    const machines = story.topology.machines.map((each) => ({ ...each, fleet: { metadata: { zone: 'a' } } }))
+    return machines.length === 2 ? [{ ...story, topology: { machines } }] : []
   })
-  search.trySimplest(others, mostRuns(best))
+}
+
+/** Something is wrong with the update server while a single machine is at a release, a good one or one that fails. */
+function serverFails(setting: Schedule): readonly Schedule[] {
+  if (!setting.tuning.updates) return []
+  const stories = (each: Schedule): readonly Story[] => {
+    const opening = openingOf(each)
+    const faults = simplerSteps({
+      when: LATER,
+      do: 'impair-updates',
+      how: 'down',
+      forMs: 2 * each.tuning.callTimeoutMs,
+    })
+    return [opening, ...failing(opening)].flatMap((release) => faults.map((fault) => [release, fault]))
+  }
+  return told(setting, stories).filter(({ topology }) => topology.machines.length === 1)
 }
 
 /**
@@ -224,7 +192,7 @@ export function anyOperation({ topology, tuning, steps }: Schedule): readonly Op
 }
 
 /** Each of those at each moment. */
-const anyStep = (schedule: Schedule): readonly Step[] =>
+export const anyStep = (schedule: Schedule): readonly Step[] =>
   anyOperation(schedule).flatMap((step) => momentsIn(schedule).map((when): Step => ({ when, ...step })))
 
 function undoing(step: Step): readonly Operation[] {

@@ -7,11 +7,17 @@ import { hasHours } from '../../machine/window.ts'
 import { STARTS } from './order.ts'
 import type { Search } from './search.ts'
 
+/** True: machines reboot at any hour from now on. */
+export function withoutWindows(search: Search): boolean {
+  const { startsAt: _, ...best } = search.best
+  const { machines } = best.topology
+  const open = machines.map(({ window: _window, blackout: _dates, ...machine }): MachineSpec => machine)
+  return machines.some(hasHours) && search.try({ ...best, topology: { machines: open } })
+}
+
 export function plainWindows(search: Search): void {
   const { startsAt: _, ...best } = search.best
-  if (!best.topology.machines.some(hasHours)) return
-  const open = best.topology.machines.map(({ window: _window, blackout: _dates, ...machine }): MachineSpec => machine)
-  if (search.try({ ...best, topology: { machines: open } })) return
+  if (!best.topology.machines.some(hasHours) || withoutWindows(search)) return
   for (const window of PLAIN_WINDOWS) {
     const machines = best.topology.machines.map(({ blackout, ...machine }) =>
       blackout || machine.window ? { ...machine, window } : machine,

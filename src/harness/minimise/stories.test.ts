@@ -1,0 +1,63 @@
+import { expect, test } from '@jest/globals'
+import type { MachineSpec } from '../../machine/topology.ts'
+import { QUICK, QUICK_UPDATES, type Tuning } from '../../machine/tuning.ts'
+import { cluster } from '../../schedule/arbitrary.ts'
+import { fleetTimes } from '../../schedule/fleet-arbitrary.ts'
+import type { Schedule, Step } from '../../schedule/schedule.ts'
+import { PLAIN_FILE, saying } from './files.ts'
+import { minimise } from './minimise.ts'
+
+const AT_ONCE = { when: { at: 0 } }
+const HANGS = ['m0', 'm1', 'm2'].map((machine): Step => ({ ...AT_ONCE, do: 'hang', machine, forMs: 1_000 }))
+
+function findOf(each: Partial<MachineSpec>, tuning: Tuning, steps: readonly Step[]): Schedule {
+  const machines = cluster({ both: 3 }).machines.map((machine) => ({ ...machine, ...each }))
+  return { seatrial: 'schedule', version: 1, seed: 0, topology: { machines }, tuning, steps }
+}
+
+/** Of a find of three faults, whose bug shows in this other way too. */
+function endOf(each: Partial<MachineSpec>, tuning: Tuning, shows: (schedule: Schedule) => boolean): Schedule {
+  const find = findOf(each, tuning, HANGS)
+  const asFound = ({ topology, steps }: Schedule) =>
+    topology.machines.every((machine) => Object.keys(each).every((field) => field in machine)) &&
+    steps.filter((step) => step.do === 'hang').length === 3
+  return minimise(find, (other) => asFound(other) || shows(other), { keepTopology: false }).schedule
+}
+
+const says = ({ steps }: Schedule, text: string): boolean => steps.some((step) => JSON.stringify(step).includes(text))
+
+test.each(['--ignore-term', '--after-ms 5000'])('a unit with %s that has to move is a plain story', (habit) => {
+  const moves = (each: Schedule) =>
+    [habit, 'start-unit', 'MachineMetadata', 'set-metadata'].every((text) => says(each, text))
+  expect(endOf({ fleet: { metadata: {} } }, fleetTimes(QUICK), moves).steps).toMatchObject([
+    { do: 'start-unit' },
+    { do: 'set-metadata' },
+  ])
+})
+
+test.each(['hung', 'late-writes'])('so is a failing release while the update server has the fault %s', (how) => {
+  const shows = (each: Schedule) => says(each, '"behaviour":"hangs"') && says(each, `"how":"${how}"`)
+  expect(endOf({ channel: 'alpha' }, QUICK_UPDATES, shows).steps).toMatchObject([{ behaviour: 'hangs' }, { how }])
+})
+
+test('a unit asks for no machine where a cluster of one will do', () => {
+  const start = { ...AT_ONCE, do: 'start-unit', machine: 'm0', unit: 'a.service' } as const
+  const file = PLAIN_FILE.replace('app', 'app --port 80')
+  const find = findOf({ fleet: { metadata: {} } }, fleetTimes(QUICK), [
+    { ...start, file: saying(file, 'MachineID=m2') },
+  ])
+  const isOnLast = (each: Schedule) => {
+    const count = each.topology.machines.length
+    return says(each, 'MachineID') ? count === 3 : count === 1
+  }
+  const { schedule } = minimise(find, (each) => says(each, '--port 80') && isOnLast(each), { keepTopology: false })
+  expect(schedule.steps).toMatchObject([{ file }])
+})
+
+test('a find that hangs on its seed gives way to a longer one that does not', () => {
+  const find = { ...findOf({}, QUICK, HANGS.slice(0, 2)), seed: 4_711 }
+  const hangs = ({ steps }: Schedule) => steps.filter((step) => step.do === 'hang').length
+  const fails = (each: Schedule) => hangs(each) >= (each.seed === find.seed ? 2 : 3)
+  const { schedule } = minimise(find, fails, { keepTopology: false, firstFind: () => findOf({}, QUICK, HANGS) })
+  expect([schedule.seed, hangs(schedule)]).toEqual([0, 3])
+})
