@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals'
 import type { MachineSpec } from '../../machine/topology.ts'
-import { QUICK, QUICK_UPDATES, type Tuning } from '../../machine/tuning.ts'
+import { QUICK, QUICK_UPDATES, REALISTIC, type Tuning } from '../../machine/tuning.ts'
 import { cluster } from '../../schedule/arbitrary.ts'
 import { fleetTimes } from '../../schedule/fleet-arbitrary.ts'
 import type { Schedule, Step } from '../../schedule/schedule.ts'
@@ -38,6 +38,11 @@ test.each(['--ignore-term', '--after-ms 5000'])('a unit with %s that has to move
 test.each(['hung', 'late-writes'])('so is a failing release while the update server has the fault %s', (how) => {
   const shows = (each: Schedule) => says(each, '"behaviour":"hangs"') && says(each, `"how":"${how}"`)
   expect(endOf({ channel: 'alpha' }, QUICK_UPDATES, shows).steps).toMatchObject([{ behaviour: 'hangs' }, { how }])
+})
+
+test('so is one reboot that takes as long as in production', () => {
+  const isSlow = (each: Schedule) => says(each, 'ask-reboot') && each.tuning.bootMs === REALISTIC.bootMs
+  expect(endOf({}, QUICK, isSlow)).toMatchObject({ tuning: REALISTIC, steps: [{ do: 'ask-reboot' }] })
 })
 
 test('a unit asks for no machine where a cluster of one will do', () => {

@@ -4,6 +4,7 @@
 
 import { LADDER } from '../../actions/versions.ts'
 import type { MachineSpec } from '../../machine/topology.ts'
+import { REALISTIC } from '../../machine/tuning.ts'
 import { notApplicable, plainSteps, simplerSteps } from '../../schedule/kinds.ts'
 import type { Operation, Schedule, Step, TriggerEvent, When } from '../../schedule/schedule.ts'
 import { FEW_MACHINES, onPlainClusters, quickFor } from './cluster.ts'
@@ -61,7 +62,10 @@ function settingOf({ startsAt: _, topology, ...others }: Schedule): Schedule {
 export function storiesOfOne(search: Search): boolean {
   const setting = settingOf(search.best)
   const stories = told(setting, (each) => [...alone(openingOf(each)), ...oddUnits(openingOf(each))])
-  return search.startOver([...bareReboots(setting), ...stories], mostRuns(setting))
+  const reboots = bareReboots(setting)
+  // a time that is written into a program may be long enough for all that is quick
+  const slow = reboots.map((each) => ({ ...each, tuning: REALISTIC }))
+  return search.startOver([...reboots, ...stories], mostRuns(setting)) || search.startOver(slow, slow.length)
 }
 
 /** The same with one thing that happens on their way. Absent `isWorthARun`: each is. */
