@@ -31,18 +31,16 @@ function plainPlaces(size: number): readonly (readonly Place[])[] {
 /** A small cluster has no more. */
 export const FEW_MACHINES = 3
 
-/** The smallest small cluster that will do. Larger ones are many, and slow to play: dropping machines gets there sooner. */
-export function smallCluster(search: Search): void {
-  onPlainClusters(search.best, noLargerThan(search.best)).some((candidate) => search.try(candidate))
-}
-
 /** The size of the largest small cluster that is no larger than its own. */
 export const noLargerThan = ({ topology }: Schedule): number => Math.min(FEW_MACHINES, topology.machines.length)
 
-/** The smallest plain cluster that will do. */
-export function plainCluster(search: Search): void {
-  onPlainClusters(search.best).some((candidate) => search.try(candidate))
+/** The smallest plain cluster that will do, of so many machines at most; absent: of as many as the find has. */
+export function plainCluster(search: Search, mostMachines?: number): void {
+  onPlainClusters(search.best, mostMachines).some((candidate) => search.try(candidate))
 }
+
+/** Larger ones are many, and slow to play: dropping machines gets there sooner. */
+export const smallCluster = (search: Search): void => plainCluster(search, noLargerThan(search.best))
 
 /**
  * The schedule on each plain cluster that is no larger than this, or else than its own, the smallest first; then, where machines have hours

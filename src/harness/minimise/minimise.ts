@@ -157,7 +157,7 @@ function stagesFor(keepTopology: boolean, keepFiles: boolean): readonly Stage[] 
   return [
     [
       dropIdle,
-      // each of these is a trial or two, and may take hours of polling out of all that follow
+      // each of these takes few trials, and may take hours of polling out of all that follow
       ...ofCluster(withoutWindows, plainFleet, plainChannels, plainTuning),
       dropChunks,
       (search) => search.trySeeds(),
