@@ -54,10 +54,12 @@ const stopsSlowly = (unit: DrawnUnit): DrawnUnit => ({ ...unit, text: unit.text.
 /** It runs on until systemd kills it: long enough for all that others do meanwhile, a new engine's first steps too. */
 const stopsLast = (unit: DrawnUnit): DrawnUnit => ({ ...unit, text: unit.text.replace(APP, `${APP} --ignore-term`) })
 
+export const SLOW_START_MS = 3_000
+
 /** It pulls its image first: long enough for orders to come while the units after it wait for their starts. */
-const startsSlowly = (unit: DrawnUnit): DrawnUnit => ({
+export const startsSlowly = (unit: DrawnUnit): DrawnUnit => ({
   ...unit,
-  text: unit.text.replace('[Service]\n', '[Service]\nExecStartPre=/usr/bin/sleep 3\n'),
+  text: unit.text.replace('[Service]\n', `[Service]\nExecStartPre=/usr/bin/sleep ${SLOW_START_MS / 1_000}\n`),
 })
 
 /** A unit, and one that needs it. Every second time the first is slow to start. */

@@ -8,6 +8,7 @@ import type { Setting } from '../machine/setting.ts'
 import { hasFleet, hasUpdates, type MachineSpec, type Topology } from '../machine/topology.ts'
 import { QUICK, QUICK_UPDATES, REALISTIC, REALISTIC_UPDATES, type Tuning } from '../machine/tuning.ts'
 import { hasHours } from '../machine/window.ts'
+import { withAwaited } from './awaited-arbitrary.ts'
 import { barrageArbitrary } from './barrage-arbitrary.ts'
 import { policed } from './calendar-arbitrary.ts'
 import { withChannels } from './channels-arbitrary.ts'
@@ -15,7 +16,7 @@ import { withDisabledEngines } from './disabled-engine-arbitrary.ts'
 import { withFleet, withFleetTimesIfNeeded, withHabits, withNeededLoaded, withoutDuty } from './fleet-arbitrary.ts'
 import { withTimeForFloors } from './left-behind-arbitrary.ts'
 import { withLateChanges } from './late-changes-arbitrary.ts'
-import { withNeeded, withoutDutyAlone } from './needed-units.ts'
+import { withNeeded, withOursNeeded, withoutDutyAlone } from './needed-units.ts'
 import { atAnyEdge } from './own-calendar.ts'
 import { type Limits, stepsFor, withItsPolicy } from './own-policy.ts'
 import { atPace, edgesOf, pacedFor } from './own-times.ts'
@@ -117,13 +118,13 @@ function schedulesOf(options: ScheduleOptions): fc.Arbitrary<Schedule> {
   /** @param oneIn of so many clusters one has hours and strategies of its own */
   const clusters = (oneIn: number): fc.Arbitrary<Setting> =>
     topology ? plain : fc.oneof({ weight: oneIn - 1, arbitrary: plain }, { weight: 1, arbitrary: plain.chain(policed) })
-  // it brings units of ours, and nobody has asked for few steps
-  const mayRoll = units === SAMPLE_UNITS && maxSteps === undefined
+  // units of ours may be added, and nobody has asked for few steps
+  const mayAddUnits = units === SAMPLE_UNITS && maxSteps === undefined
   const isFixed = options.tuning !== undefined
   const continued = (schedule: Schedule): Schedule =>
-    (mayRoll && asRollingReboot(schedule)) ||
+    (mayAddUnits && asRollingReboot(schedule)) ||
     (maxSteps === undefined && asRounds(schedule, isFixed)) ||
-    withLateChanges(schedule)
+    withLateChanges(mayAddUnits ? withAwaited(withOursNeeded(schedule)) : schedule)
   const seeded = (setting: Setting, drawn: fc.Arbitrary<readonly Step[]>, goOn = continued): fc.Arbitrary<Schedule> =>
     fc.tuple(SEEDS, drawn).map(([seed, steps]) => {
       const schedule = { seatrial: 'schedule' as const, version: 1 as const, seed, ...setting, steps }

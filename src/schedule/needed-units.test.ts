@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals'
 import { ownUnits } from '../actions/unit-pool.ts'
 import { QUICK } from '../machine/tuning.ts'
 import { cluster } from './arbitrary.ts'
-import { withNeeded, withoutDutyAlone } from './needed-units.ts'
+import { withNeeded, withOursNeeded, withoutDutyAlone } from './needed-units.ts'
 import type { Schedule, Step } from './schedule.ts'
 import { unitsOf } from './with-units.ts'
 
@@ -27,6 +27,15 @@ test('a unit brings along what it needs, also in turn, and now and then has to w
   expect(drawn).toContainEqual([SIDE])
   expect(drawn).toContainEqual([SIDE, WEB, DATA])
   expect(drawn.filter(({ length }) => length === 3).length).toBeGreaterThan(60)
+})
+
+test('one of ours does in about every second schedule', () => {
+  const topology = { machines: cluster({ both: 1 }).machines.map((spec) => ({ ...spec, fleet: { metadata: {} } })) }
+  const follower = { ...SIDE, unit: 'follower.service', file: '[X-Fleet]\nMachineOf=sidekick.service\n' } as Step
+  const drawn = Array.from({ length: 80 }, (_, seed) => withOursNeeded({ ...of([follower], seed), topology }))
+  const counts = Map.groupBy(drawn, (schedule) => String(unitsOf(schedule).map(({ name }) => name)))
+  expect([...counts.keys()].toSorted()).toEqual(['follower.service', 'follower.service,sidekick.service,db.service'])
+  for (const some of counts.values()) expect(some.length).toBeGreaterThan(25)
 })
 
 test('but not what a step brings, and not without end', () => {

@@ -1,7 +1,9 @@
-// A person's own units are drawn one by one, but many run only beside others: their peers (`MachineOf=`), and what they require.
-// Alone, such a unit would try nothing, and its schedule would be undecided through no mistake in its file.
+// Units are drawn one by one, but many run only beside others: their peers (`MachineOf=`), and what they require. Alone, such a unit
+// tries nothing, and the schedule of a person's own would be undecided through no mistake in its file.
 
 import { needsOf, peersOf, templateOf, type Units } from '../actions/unit-pool.ts'
+import { type DrawnUnit, everyUnit } from '../actions/units-arbitrary.ts'
+import { fleetOf, hasFleet } from '../machine/topology.ts'
 import { below, scattered } from './chance.ts'
 import { excusing } from './fleet-arbitrary.ts'
 import type { Schedule, Step } from './schedule.ts'
@@ -12,9 +14,18 @@ type Own = Units['own']
 /** A template may need ever new instances of itself. */
 const MOST_UNITS = 100
 
-/** What a unit needs is started along with it, unless a step brings that. One schedule in eight leaves it waiting. */
-export function withNeeded(schedule: Schedule, own: Own): Schedule {
-  if (below(8, scattered(schedule.seed), 112) === 0) return schedule
+/** Of a person's own units: one schedule in eight leaves them waiting. */
+export const withNeeded = (schedule: Schedule, own: Own): Schedule =>
+  below(8, scattered(schedule.seed), 112) === 0 ? schedule : bringing(schedule, own?.files ?? [])
+
+/** Of ours every second one does: what fleet does with a unit that has no place is on trial too. */
+export const withOursNeeded = (schedule: Schedule): Schedule =>
+  !hasFleet(schedule.topology) || below(2, scattered(schedule.seed), 117) === 0
+    ? schedule
+    : bringing(schedule, everyUnit(fleetOf(schedule.topology)))
+
+/** What a unit needs is started along with it, unless a step brings that. */
+function bringing(schedule: Schedule, files: readonly DrawnUnit[]): Schedule {
   const brought = new Set(unitsOf(schedule).map(({ name }) => name))
   const steps: Step[] = [...schedule.steps]
   // also those that are added here
@@ -22,7 +33,7 @@ export function withNeeded(schedule: Schedule, own: Own): Schedule {
     if ((step.do !== 'start-unit' && step.do !== 'load-unit') || step.file === undefined) continue
     const asked = { name: step.unit, text: step.file }
     for (const unit of [...peersOf(asked), ...needsOf(asked)]) {
-      const file = textOf(own, unit)
+      const file = textOf(files, unit)
       if (file === undefined || brought.has(unit) || brought.size >= MOST_UNITS) continue
       brought.add(unit)
       steps.push({ ...step, unit, file })
@@ -38,7 +49,7 @@ export function withoutDutyAlone(schedule: Schedule, own: Own): Schedule {
   const [loaded, taken] = [subjects('start-unit', 'load-unit'), subjects('unload-unit', 'destroy-unit')]
   const needs = unitsOf(schedule).map((unit) => {
     // what is required and has no file is the machine's own, as docker.service is
-    const others = [...peersOf(unit), ...needsOf(unit).filter((other) => textOf(own, other) !== undefined)]
+    const others = [...peersOf(unit), ...needsOf(unit).filter((other) => textOf(own?.files ?? [], other) !== undefined)]
     return { name: unit.name, others }
   })
   const needing = (isMeant: (other: string) => boolean): readonly string[] =>
@@ -48,7 +59,7 @@ export function withoutDutyAlone(schedule: Schedule, own: Own): Schedule {
   return excusing(schedule, alone)
 }
 
-function textOf(own: Own, unit: string): string | undefined {
-  const named = (wanted: string | undefined) => own?.files.find(({ name }) => name === wanted)
+function textOf(files: readonly DrawnUnit[], unit: string): string | undefined {
+  const named = (wanted: string | undefined) => files.find(({ name }) => name === wanted)
   return (named(unit) ?? named(templateOf(unit)))?.text
 }
