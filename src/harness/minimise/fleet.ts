@@ -47,7 +47,7 @@ function withItsEngine(machine: MachineSpec): MachineSpec {
 }
 
 /** No unit asks for metadata or a machine, on a plain cluster: that was often only a way to have few machines to choose from. */
-export function withoutZones(search: Search): void {
+export function runningAnywhere(search: Search): void {
   const { best } = search
   const steps = best.steps.map((step) =>
     'file' in step && step.file !== undefined

@@ -11,7 +11,7 @@ import type { Event } from '../../history/event.ts'
 import { type Schedule, scheduleSchema } from '../../schedule/schedule.ts'
 import { dropMachines, otherPlaces, plainCluster, plainMachines, plainTuning, smallCluster } from './cluster.ts'
 import { detoursFrom } from './detours.ts'
-import { expectingAs, otherFiles, otherWayRound, plainFleet, plainUnits, unitsFirst, withoutZones } from './fleet.ts'
+import { expectingAs, otherFiles, otherWayRound, plainFleet, plainUnits, unitsFirst, runningAnywhere } from './fleet.ts'
 import { dropCauses, dropIdle, onlyWaits } from './history.ts'
 import {
   askedLater,
@@ -168,7 +168,7 @@ function stagesFor(keepTopology: boolean, keepFiles: boolean): readonly Stage[] 
       dropSingles,
       ...ofCluster(configuredAlready, onePromotion, dropMachines, plainMachines),
       plainVersions,
-      ...ofFiles(withoutZones, plainUnits),
+      ...ofFiles(runningAnywhere, plainUnits),
       (search) => plainFields(search, keepFiles),
       plainInstants,
       plainLengths,
@@ -218,7 +218,7 @@ function byDetours(stages: readonly Stage[], besides: Stage = []): Stage {
   return [whereFew(pass, 2 * FEW_STEPS)]
 }
 
-const plainer = (keepFiles: boolean): Stage => [plainCluster, ...(keepFiles ? [] : [withoutZones, plainUnits])]
+const plainer = (keepFiles: boolean): Stage => [plainCluster, ...(keepFiles ? [] : [runningAnywhere, plainUnits])]
 
 /** These seldom make a find shorter. They let finds meet that have no beginning in common. */
 const MEETING: readonly Stage[] = [[eachSecond], [whereFew(otherInstants)], [whereFew(otherSteps)]]
