@@ -17,8 +17,11 @@ import { writeSection } from './track-record/page.ts'
 
 tuneForTrials()
 
+/** The minima of some bugs are shown, and do not take the place of those of all. */
+const keepMinima = process.argv.some((argument) => argument.startsWith('--only')) ? console.log : writeSection
+
 if (process.argv.includes('--containers')) writeSection(await playedInContainers())
-else if (process.argv.includes('--minima')) writeSection(await measuredMinima(seededBugs))
+else if (process.argv.includes('--minima')) keepMinima(await measuredMinima(seededBugs))
 else if (process.argv.includes('--cores')) writeSection(measuredCores())
 else if (process.argv.includes('--mutants')) writeSection(drawnMutants())
 else writeSection(await measuredFinds())
