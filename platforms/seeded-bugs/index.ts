@@ -9,6 +9,7 @@ import asksOutsideWindow from './asks-outside-window.ts'
 import fullAtEqual from './full-at-equal.ts'
 import heldOutsideWindow from './held-outside-window.ts'
 import goodBeforeMemberServes from './good-before-member-serves.ts'
+import heldSlotTrusted from './held-slot-trusted.ts'
 import lastSlotUnused from './last-slot-unused.ts'
 import lockOfItsOwn from './lock-of-its-own.ts'
 import lockWithTtl from './lock-with-ttl.ts'
@@ -200,6 +201,13 @@ export const seededBugs: readonly SeededBug[] = [
     platform: relockFails,
     caughtBy: 'locks-drain',
     seenIn: 'coreos/locksmith #58',
+    withinRuns: 20_000,
+    atMostSteps: 5,
+  }),
+  ofLocks({
+    platform: heldSlotTrusted,
+    caughtBy: 'lock-held-through-boot',
+    seenIn: 'a lock that is taken again by only reading it, though a release without an answer may still be made',
     withinRuns: 20_000,
     atMostSteps: 5,
   }),

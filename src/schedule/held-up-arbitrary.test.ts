@@ -60,10 +60,14 @@ test.each([
   ['fleetlock', 'requests'],
 ] as const)('what a machine with the strategy %s asks for the lock is made in its next boot', (strategy, calls) => {
   const topology = { machines: machines.map((spec) => ({ ...spec, group: 'all', strategy })) }
-  const [held, ...others] = outlivesItsBoot({ ...schedule, topology }, 1)
-  expect(held).toMatchObject({ do: 'lose-answer', calls, applied: true })
-  expect(held && 'lateMs' in held && held.lateMs).toBeGreaterThan(QUICK.bootMs + QUICK.goodAfterMs)
-  expect(others.map((step) => step.do)).toEqual(['ask-reboot', 'power-cut'])
+  const stories = Array.from({ length: 20 }, (_, chance) => outlivesItsBoot({ ...schedule, topology }, chance))
+  for (const [held] of stories) {
+    expect(held).toMatchObject({ do: 'lose-answer', calls, applied: true })
+    expect(held && 'lateMs' in held && held.lateMs).toBeGreaterThan(QUICK.bootMs + QUICK.goodAfterMs)
+  }
+  expect(new Set(stories.map(([, ...others]) => others.map((step) => step.do).join(' ')))).toEqual(
+    new Set(['ask-reboot power-cut', 'ask-reboot power-cut lose-answer ask-reboot']),
+  )
 })
 
 test('all times are whole milliseconds, also where a call may take an odd number of them', () => {

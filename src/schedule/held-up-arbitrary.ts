@@ -115,7 +115,8 @@ export function rebootedWhileHeldUp({ topology, tuning }: Schedule, chance: numb
 
 /**
  * A machine loses power while its calls are held up, and they are made when it is back and knows nothing of them: it has asked for
- * the lock, or for whatever else it was at.
+ * the lock, or for whatever else it was at. Every second time the call by which it puts that right is held up too, and just then it is
+ * to reboot after all.
  * @param chance as above
  */
 export function outlivesItsBoot({ topology, tuning }: Schedule, chance: number): readonly Step[] {
@@ -124,13 +125,24 @@ export function outlivesItsBoot({ topology, tuning }: Schedule, chance: number):
   const able = topology.machines.filter(({ id, spare }) => !spare && rebootable.includes(id))
   const spec = able[below(able.length)]
   if (spec === undefined || membersOf(topology).length === 0) return []
-  const { callTimeoutMs, goodAfterMs } = tuning
+  const { callTimeoutMs, goodAfterMs, reconcileMs } = tuning
   const { id: machine, bootMs = tuning.bootMs } = spec
   const [at, forMs] = [below(2 * callTimeoutMs), Math.ceil(callTimeoutMs / 10)]
   const lateMs = 2 * forMs + bootMs + goodAfterMs + below(2 * callTimeoutMs)
-  return [
-    { when: { at }, do: 'lose-answer', machine, calls: lockCallsOf(spec), applied: true, lateMs, forMs },
+  const heldUp = { do: 'lose-answer', machine, calls: lockCallsOf(spec), applied: true } as const
+  const asked: readonly Step[] = [
+    { when: { at }, ...heldUp, lateMs, forMs },
     { when: { at }, do: 'ask-reboot', machine },
-    { when: { at: at + forMs - 1 }, do: 'power-cut', machine, forMs },
+  ]
+  if (below(2) === 0) return [...asked, { when: { at: at + forMs - 1 }, do: 'power-cut', machine, forMs }]
+  const lost = (nth: number, plusMs: number) => ({ on: 'answer.lost' as const, machine, nth, plusMs })
+  // a server gives a request up, and the machine relies on that
+  const latestMs = heldUp.calls === 'writes' ? bootMs + goodAfterMs : 4 * forMs
+  const inNextBoot = { lateMs: forMs + below(latestMs), count: 1 }
+  return [
+    ...asked,
+    { when: lost(1, 0), do: 'power-cut', machine, forMs },
+    { when: { at: at + lateMs }, ...heldUp, ...inNextBoot, forMs: reconcileMs + callTimeoutMs },
+    { when: lost(2, below(forMs)), do: 'ask-reboot', machine },
   ]
 }

@@ -6,7 +6,8 @@ import { eventsAmong, eventsOf } from '../history/kinds.ts'
 import { memoised } from '../history/memo.ts'
 import { clock } from '../history/clock.ts'
 import { Timeline } from '../history/timeline.ts'
-import type { View } from '../history/view.ts'
+import { type Attempt, grantOf, type Reboot, type View } from '../history/view.ts'
+import { needsLock } from './overlap.ts'
 
 /** Source: coreos/bugs #1782, #861, #257 (released too early); poseidon/fleetlock #71 (unlocked by a stranger). */
 export const lockHeldThroughBoot: Invariant = {
@@ -73,6 +74,22 @@ function tookItself(view: View, { version }: Explanation, { source, seq }: Event
   return taken?.attempt?.begun.source === source && seq < (goodMarks(view).ending.get(source) ?? Infinity)
 }
 
+/** Those that went by a slot, by machine. */
+const rebootsOf = memoised((view) => {
+  const byMachine = Map.groupBy(view.reboots.filter(needsLock), ({ machine }) => machine)
+  return new Map([...byMachine].map(([machine, all]) => [machine, new Timeline(all, ({ started }) => started.at)]))
+})
+
+/** The reboot that went by this slot while the release, which was asked for in good time, was still on its way. */
+function overtakenBy(view: View, { version }: Explanation, { begun, ended }: Attempt): Reboot | undefined {
+  const { at } = version.event
+  const reboot = rebootsOf(view).get(begun.by)?.lastUntil(at)
+  if (reboot?.group !== version.group || (reboot.ended?.at ?? Infinity) <= at) return undefined
+  // in containers a write is seen a little after its answer
+  const wasOpen = begun.at <= reboot.started.at && !(ended?.outcome === 'ok' && ended.at <= reboot.started.at)
+  return wasOpen && (grantOf(view, reboot) ?? Infinity) < version.revision ? reboot : undefined
+}
+
 function wrong(view: View, explanation: Explanation, holder: string): string | undefined {
   const { attempt } = explanation
   if (!attempt) return 'nobody asked for that'
@@ -81,6 +98,12 @@ function wrong(view: View, explanation: Explanation, holder: string): string | u
   if (begun.operation === 'unlock') return named === holder ? undefined : `the operator unlocked ${named}`
   if (begun.operation !== 'release' || named !== holder) return `${begun.by}'s ${begun.operation} took it away`
   if (begun.by !== holder) return `${begun.by} released it`
-  if (wasGood(view, begun, holder) || tookItself(view, explanation, begun, holder)) return undefined
-  return 'its boot was not yet good, or it was about to reboot'
+  if (!wasGood(view, begun, holder) && !tookItself(view, explanation, begun, holder)) {
+    return 'its boot was not yet good, or it was about to reboot'
+  }
+  const reboot = overtakenBy(view, explanation, attempt)
+  return (
+    reboot &&
+    `it had asked for that at ${clock(begun.at)}, and began a reboot at ${clock(reboot.started.at)} while the write was on its way`
+  )
 }

@@ -1,7 +1,16 @@
 // Builds histories of reboots under the lock by hand: see updates/update-story-fixture.ts.
 
 import type { Event, Fact, MachineId } from '../../history/event.ts'
-import { acquired, type Change, encode, FRESH, released, resized, semaphoreKey } from '../../locksmith/semaphore.ts'
+import {
+  acquired,
+  type Change,
+  encode,
+  FRESH,
+  released,
+  resized,
+  type Semaphore,
+  semaphoreKey,
+} from '../../locksmith/semaphore.ts'
 import { FACTORY_VERSION, FLEETLOCK_HOST } from '../../machine/topology.ts'
 import { QUICK } from '../../machine/tuning.ts'
 import { Story } from '../updates/update-story-fixture.ts'
@@ -68,12 +77,19 @@ export class LockStory extends Story {
     return this.#lock(machine, { operation: 'release', holder: machine }, released(this.#semaphore, machine))
   }
 
-  /** The store refuses the write. */
-  releaseInVain(machine: MachineId): this {
+  /** @param outcome `fail`: the store refuses the write. `unknown`: it is not made either, unless `releaseArrives` */
+  releaseInVain(machine: MachineId, outcome: 'fail' | 'unknown' = 'fail'): this {
     const attempt = this.next()
     const does = { group: '', by: machine, base: this.#lockRevision, operation: 'release', holder: machine } as const
     this.tell(machine, { kind: 'lock.attempt', attempt, ...does })
-    this.tell(machine, { kind: 'lock.attempt-ended', attempt, outcome: 'fail' })
+    this.tell(machine, { kind: 'lock.attempt-ended', attempt, outcome })
+    return this
+  }
+
+  releaseArrives(machine: MachineId): this {
+    const change = released(this.#semaphore, machine)
+    if (change.kind !== 'changed') throw new Error(`${machine} holds no slot`)
+    this.#write(change.semaphore)
     return this
   }
 
@@ -99,10 +115,14 @@ export class LockStory extends Story {
       return this.#strategy === 'fleetlock' ? this.say(`${FLEETLOCK_HOST}.1`, fact) : this.tell(by, fact)
     }
     told({ kind: 'lock.attempt', attempt, group: '', by, base: this.#lockRevision, ...does })
-    this.#semaphore = change.semaphore
-    this.#lockRevision = this.txn([semaphoreKey(''), encode(change.semaphore)])
+    this.#write(change.semaphore)
     told({ kind: 'lock.attempt-ended', attempt, outcome: 'ok', revision: this.#lockRevision })
     return this
+  }
+
+  #write(semaphore: Semaphore): void {
+    this.#semaphore = semaphore
+    this.#lockRevision = this.txn([semaphoreKey(''), encode(semaphore)])
   }
 
   /** It begins a reboot with the slot that it holds. */
