@@ -41,7 +41,9 @@ export function awaited(schedule: Schedule, chance: number): readonly Step[] {
     asked('stop-unit', other),
     asked(next(2) === 0 ? 'unload-unit' : 'destroy-unit', next(2) === 0 ? needed : other),
     fleet.map((id) => ({ do: 'crash-daemon', machine: id, daemon: 'fleet', forMs: RESTART_MS })),
-    fleet.flatMap((id) => (reboots(topology).includes(id) ? { do: 'ask-reboot', machine: id } : [])).slice(0, 1),
+    fleet
+      .flatMap((id) => (reboots(topology).includes(id) ? { do: 'ask-reboot' as const, machine: id } : []))
+      .slice(0, 1),
   ]
   const at = Math.max(0, Math.min(busyMs(schedule), tuning.stormMs - 2 * SLOW_START_MS))
   const when = { at: at + SLOW_START_MS / 10 + next(SLOW_START_MS / 2) }
