@@ -18,6 +18,7 @@ export function expectedOf({ topology, steps, expect }: Schedule): Expected {
     notRunning: new Set(expect?.notRunning),
     sound: publishedAsOneOf(SOUND, steps),
     untrusted: publishedOnly(UNTRUSTED, steps),
+    healthy: publishedOnly(['boots'], steps),
     ill: publishedOnly(ILL, steps),
     asked: byNumber(steps, (step) =>
       step.do === 'list' || ('unit' in step && 'machine' in step) ? step.machine : undefined,
@@ -40,6 +41,7 @@ export function expectedOf({ topology, steps, expect }: Schedule): Expected {
       step.do === 'revoke-leases' ? registeredAs(topology, step.machine) : undefined,
     ),
     reboots: byNumber(steps, (step) => (step.do === 'ask-reboot' ? step.machine : undefined)),
+    rebootsByHand: byNumber(steps, (step) => (step.do === 'operator-reboot' ? step.machine : undefined)),
     checks: byNumber(steps, (step) => (step.do === 'check-for-update' ? step.machine : undefined)),
     removes: byNumber(steps, (step) => (step.do === 'remove-machine' ? step.machine : undefined)),
     configures: givenConfs(steps),

@@ -18,7 +18,7 @@ import { inFlightMs } from './tuning.ts'
 import { Init } from './init.ts'
 import { OwnLockWrites } from './own-lock-writes.ts'
 import type { Daemon, MachineContext, Platform } from './platform.ts'
-import { BY_OPERATOR, halt, reboot, reset } from './reboot.ts'
+import { BY_OPERATOR, halt, reboot, reset, WILL_REBOOT } from './reboot.ts'
 import { startRelease } from './release.ts'
 import { Supervisor } from './supervisor.ts'
 import { strategyOf } from './topology.ts'
@@ -151,7 +151,7 @@ class Machine {
       return { says: 'noted: with the strategy off, an operator has to reboot it' }
     }
     yield* this.#rebootWanted()
-    return { says: 'will reboot' }
+    return { says: WILL_REBOOT }
   }
 
   *#rebootWanted(by?: 'update engine'): Program<void> {

@@ -9,6 +9,9 @@ import { strategyOf } from './topology.ts'
 /** In place of a strategy: an operator at the machine asked for the reboot, under the lock (`locksmithctl reboot`). */
 export const BY_OPERATOR = 'locksmithctl'
 
+/** The answer of a machine that takes a request to reboot. */
+export const WILL_REBOOT = 'will reboot'
+
 /**
  * Reboots this machine now: its units are stopped first, as at any shutdown, and its fleet leaves the cluster.
  * @param revision of the semaphore in which the machine saw itself as a holder; null where the strategy asks for none

@@ -3,7 +3,7 @@ import type { Job } from '../../fleet/snapshot.ts'
 import { TARGET_STATES } from '../../fleet/unit.ts'
 import type { EventOf } from '../../history/event.ts'
 import { appliedOf } from '../history/applied.ts'
-import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
+import { CLOCK_SLACK_MS, heardBy } from '../history/clock-slack.ts'
 import { type Counted, held, type Invariant, violated } from '../invariant.ts'
 import { eventsOf } from '../history/kinds.ts'
 import { memoised } from '../history/memo.ts'
@@ -19,7 +19,7 @@ interface Request {
 
 /**
  * Each change of a unit in the registry must come from exactly one request: one that was acknowledged at that revision, or
- * one whose answer was lost, which explains one change at most, and none if the operator was told that it was not made.
+ * one whose answer was lost, which explains one change at most, and none after the operator was told how it went.
  * Changes of the lock are judged by semaphore-consistent.
  */
 export const acknowledgedKept: Invariant = {
@@ -44,17 +44,20 @@ export const acknowledgedKept: Invariant = {
         const acknowledged = byRevision.get(revision)
         const isIts = (each: Request): boolean =>
           !used.has(each) && each.asked.at <= at + CLOCK_SLACK_MS && made(each.asked, name, was, job)
+        const isChange = stateOf(job) !== stateOf(was)
+        const closingOf = (each: Request) =>
+          refusalOf(view, each) ?? (isChange ? doneBefore(view, each, at) : undefined)
         const possible = unanswered.get(name)?.filter(isIts) ?? []
-        const request = acknowledged ?? possible.find((each) => refusalOf(view, each) === undefined)
+        const request = acknowledged ?? possible.find((each) => closingOf(each) === undefined)
         if (request && made(request.asked, name, was, job)) {
           used.add(request)
           byRevision.delete(revision)
           continue
         }
         const became = job === undefined ? 'gone' : was === undefined ? 'made' : 'changed'
-        const refusal = !acknowledged && possible[0] && refusalOf(view, possible[0])
+        const refusal = !acknowledged && possible[0] && closingOf(possible[0])
         const but = refusal
-          ? `whoever had asked for that was told at ${clock(refusal.at)} that it was not`
+          ? `whoever had asked for that was told at ${clock(refusal.at)} that it was ${refusal.outcome === 'ok' ? 'done' : 'not'}`
           : 'nobody had asked for that'
         return violated({
           says: `${name} was ${became} at ${clock(at)} (revision ${revision}), and ${but}.`,
@@ -79,16 +82,35 @@ const requestsOf = memoised((view): readonly Request[] => {
 })
 
 /** The answer that told an operator that this was not done; undefined: some step that it may be of was told no such thing. */
-function refusalOf(view: View, { asked }: Request): EventOf<'operator.answered'> | undefined {
-  if (isOfBrokenClient(asked)) return undefined
-  const answers = (stepsByUnit(view).get(asked.unit) ?? [])
-    .filter(({ at }) => at <= asked.at + CLOCK_SLACK_MS)
-    .map(({ step }) => answersOf(view).get(step))
-    // one that had no answer from the API may still reach it
-    .filter((answer) => answer === undefined || !isFromApi(answer) || answer.at >= asked.at - CLOCK_SLACK_MS)
-  const isRefusal = (answer: EventOf<'operator.answered'> | undefined): boolean =>
-    answer !== undefined && isFromApi(answer) && (answer.outcome === 'fail' || answer.detail.includes(NOT_MADE))
+function refusalOf(view: View, request: Request): Answer {
+  const answers = answersTo(view, request)
   return answers.every(isRefusal) ? answers[0] : undefined
+}
+
+/** The same for "done", well before the write: an API that tries again after an unknown outcome leaves its first write on the way. */
+function doneBefore(view: View, request: Request, writtenAt: number): Answer {
+  const answers = answersTo(view, request).filter((answer) => !isRefusal(answer))
+  return answers.every((answer) => answer?.outcome === 'ok' && heardBy(view, answer.at) < writtenAt)
+    ? answers[0]
+    : undefined
+}
+
+/** Undefined: there was none. */
+type Answer = EventOf<'operator.answered'> | undefined
+
+const isRefusal = (answer: Answer): boolean =>
+  answer !== undefined && isFromApi(answer) && (answer.outcome === 'fail' || answer.detail.includes(NOT_MADE))
+
+/** Of the steps that the request may be of. */
+function answersTo(view: View, { asked }: Request): readonly Answer[] {
+  if (isOfBrokenClient(asked)) return []
+  return (
+    (stepsByUnit(view).get(asked.unit) ?? [])
+      .filter(({ at }) => at <= asked.at + CLOCK_SLACK_MS)
+      .map(({ step }) => answersOf(view).get(step))
+      // one that had no answer from the API may still reach it
+      .filter((answer) => answer === undefined || !isFromApi(answer) || answer.at >= asked.at - CLOCK_SLACK_MS)
+  )
 }
 
 /** It asks for a target state that is none, and writes past the API: what that has answered was said to others. */

@@ -1,9 +1,11 @@
 import { jobKey } from '../../fleet/registry/keys.ts'
+import { appliedOf } from '../history/applied.ts'
 import { CLOCK_SLACK_MS, heardBy } from '../history/clock-slack.ts'
 import { each, type Invariant } from '../invariant.ts'
 import { eventsOf } from '../history/kinds.ts'
 import { clock } from '../history/clock.ts'
 import { toldBy } from '../history/told-by.ts'
+import type { View } from '../history/view.ts'
 import { versionsDuring } from './registry-history.ts'
 
 /**
@@ -18,16 +20,34 @@ export const knownEverywhere: Invariant = {
   nature: 'safety',
   cases: 'refusal',
   judge(view) {
-    return each(eventsOf(view, 'unit.denied'), (denied) => {
-      const { unit, askedAt, at } = denied
+    return each(denialsIn(view), ({ by, unit, askedAt, at, id }) => {
       const from = askedAt - CLOCK_SLACK_MS
       const known = versionsDuring(view, from, heardBy(view, at))
       const first = known.at(0)
       if (first === undefined || first.at > from || known.some(({ snapshot }) => !snapshot.jobs.has(unit)))
         return undefined
       const made = view.writes.findLast((write) => write.key === jobKey(unit, 'object') && write.at <= from)
-      const says = `${toldBy(denied)} said at ${clock(at)} that there is no ${unit}, which was there when it read the request at ${clock(askedAt)}.`
-      return { says, at, events: [...(made ? [made.id] : []), denied.id] }
+      const says = `${by} said at ${clock(at)} that there is no ${unit}, which was there when it read the request at ${clock(askedAt)}.`
+      return { says, at, events: [...(made ? [made.id] : []), id] }
     })
   },
+}
+
+interface Denial {
+  readonly by: string
+  readonly unit: string
+  readonly askedAt: number
+  readonly at: number
+  readonly id: string
+}
+
+/** Those that a machine tells of, and those that an operator was answered with. */
+function* denialsIn(view: View): Generator<Denial> {
+  for (const denied of eventsOf(view, 'unit.denied')) yield { ...denied, by: toldBy(denied) }
+  const { asked, states } = view.expected
+  for (const { step, detail, at, id } of states.size === 0 ? [] : eventsOf(view, 'operator.answered')) {
+    if (!detail.startsWith('404')) continue
+    const [by, unit, askedAt] = [asked.get(step), states.get(step)?.unit, appliedOf(view).get(step)?.at]
+    if (by !== undefined && unit !== undefined && askedAt !== undefined) yield { by, unit, askedAt, at, id }
+  }
 }

@@ -36,10 +36,14 @@ test.each<[string, FleetStory, string]>([
   ),
 )
 
+test('and by one that nobody has asked for', () =>
+  breaks(moved().metadata('m1', 'zone', 'c'), 'metadata-kept', /set to "c" at .*an operator had set it to "b"/))
+
 test.each<[string, FleetStory, number]>([
   ['is made', moved(), 1],
   ['takes the key away', asked(null, (story) => story.metadata('m1', 'zone', '')), 1],
-  ['somebody changes again', moved().metadata('m1', 'zone', 'c'), 1],
+  ['is written once more', moved().metadata('m1', 'zone', 'b'), 1],
+  ['comes late, as the operator was told it may', asked('b', nothing, 'unknown').metadata('m1', 'zone', 'b'), 0],
   ['outlasts its machine', moved().expire('m1').wait(5_000).join('m1'), 1],
   ['may not have been made, as the operator was told', asked('b', nothing, 'unknown'), 0],
 ])('it holds for one that %s', (_, story, judged) =>

@@ -6,7 +6,8 @@ import { CLOCK_SLACK_MS, heardBy } from '../history/clock-slack.ts'
 import { eventsOf } from '../history/kinds.ts'
 import type { SetKey } from '../history/expected.ts'
 import type { View } from '../history/view.ts'
-import { each, type Invariant } from '../invariant.ts'
+import { both, each, type Invariant } from '../invariant.ts'
+import { writesAskedFor } from './metadata-writes.ts'
 import { fleetIdOf, registryDuring } from './registry-history.ts'
 
 /** A change that an operator was told is made. */
@@ -26,28 +27,30 @@ export const metadataKept: Invariant = {
   promise: "A machine's metadata is as an operator has set it, until somebody sets the same key again.",
   nature: 'safety',
   cases: 'change',
-  judge: (view) =>
-    each(changesIn(view), (change) => {
-      const { machine, id, key, value, askedAt, answered } = change
-      const until = setAgainAt(view, change)
-      const from = heardBy(view, answered.at) // the history may tell of the write a call later
-      if (until < from) return undefined
-      const wrong = registryDuring(view, from, until)
-        .flatMap(({ machines }) => machines.get(id) ?? [])
-        .find(({ metadata }) => (metadata.get(key) ?? null) !== value)
-      if (wrong === undefined) return undefined
-      const [asked, is] = [value, wrong.metadata.get(key) ?? null].map((text) => (text === null ? 'none' : `"${text}"`))
-      const says = `The metadata ${key} of ${machine} was to be ${asked} from ${clock(answered.at)} on, and the registry had ${is} afterwards.`
-      const lost = view.writes.find(
-        (write) =>
-          write.kind === 'store.deleted' &&
-          write.key === metadataKey(id, key) &&
-          askedAt <= write.at &&
-          write.at <= until,
-      )
-      return { says, at: answered.at, events: [answered.id, ...(lost ? [lost.id] : [])] }
-    }),
+  judge: (view) => both(changesKept(view), () => writesAskedFor(view)),
 }
+
+const changesKept = (view: View) =>
+  each(changesIn(view), (change) => {
+    const { machine, id, key, value, askedAt, answered } = change
+    const until = setAgainAt(view, change)
+    const from = heardBy(view, answered.at) // the history may tell of the write a call later
+    if (until < from) return undefined
+    const wrong = registryDuring(view, from, until)
+      .flatMap(({ machines }) => machines.get(id) ?? [])
+      .find(({ metadata }) => (metadata.get(key) ?? null) !== value)
+    if (wrong === undefined) return undefined
+    const [asked, is] = [value, wrong.metadata.get(key) ?? null].map((text) => (text === null ? 'none' : `"${text}"`))
+    const says = `The metadata ${key} of ${machine} was to be ${asked} from ${clock(answered.at)} on, and the registry had ${is} afterwards.`
+    const lost = view.writes.find(
+      (write) =>
+        write.kind === 'store.deleted' &&
+        write.key === metadataKey(id, key) &&
+        askedAt <= write.at &&
+        write.at <= until,
+    )
+    return { says, at: answered.at, events: [answered.id, ...(lost ? [lost.id] : [])] }
+  })
 
 function changesIn(view: View): readonly Change[] {
   if (view.expected.metadata.size === 0) return []

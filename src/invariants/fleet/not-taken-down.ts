@@ -1,12 +1,13 @@
 import type { Snapshot } from '../../fleet/snapshot.ts'
-import { claimsOn, fencedOf, placeOf, registeredAt, statesOn } from './by-subject.ts'
+import { claimsOn, fencedOf, placeOf, registeredAt } from './by-subject.ts'
 import { goesDown } from './going-down.ts'
+import { givenTimeToStop } from './killed-early.ts'
 import { CLOCK_SLACK_MS, heardBy } from '../history/clock-slack.ts'
-import { held, type Invariant, violated } from '../invariant.ts'
+import { both, held, type Invariant, violated } from '../invariant.ts'
 import { clock } from '../history/clock.ts'
 import { behindMs, heardSince, unitOf, versionsDuring, versionsSince } from './registry-history.ts'
 import type { RegistryVersions } from './registry-version.ts'
-import { isSystemdsOwn, type Stop, stopsIn } from './stops.ts'
+import { isSystemdsOwn, restedAt, type Stop, stopsIn } from './stops.ts'
 import { type Wanted, wantedOn } from './wanted-on.ts'
 import type { View } from '../history/view.ts'
 
@@ -35,7 +36,7 @@ export const notTakenDown: Invariant = {
       const says = `${stop.machine} stopped ${stop.unit} at ${clock(stop.at)}, though it was to run there.`
       return violated({ says, at: stop.at, events: [stop.up.id, stop.id] })
     }
-    return held(judged)
+    return both(held(judged), () => givenTimeToStop(view))
   },
 }
 
@@ -51,16 +52,6 @@ function holdsClaim(view: View, stop: Stop): boolean {
 
 /** When the machine's fleet joined last before this process was asked for. A start that takes long may outlast a session. */
 const joinedAt = (view: View, stop: Stop): number => registeredAt(view, stop.machine, restedAt(view, stop)) ?? 0
-
-/** When the unit was last shown at rest before the process came up: its start was ordered no earlier. */
-function restedAt(view: View, stop: Stop): number {
-  const states = statesOn(view, placeOf(stop))
-  for (let shown = states.lastUntil(stop.up.at); shown; shown = states.lastBefore(shown.at)) {
-    const atOnce = [...states.between(shown.at, shown.at)]
-    if (atOnce.some(({ active }) => active === 'inactive' || active === 'failed')) return shown.at
-  }
-  return stop.up.at
-}
 
 /** What was in force when the machine joined, and what has been said since. */
 const versionsBetween = (view: View, from: number, until: number): RegistryVersions =>

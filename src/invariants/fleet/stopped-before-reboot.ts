@@ -3,7 +3,9 @@ import { fencedOf, placeByFleetId, placeOf, statesOn } from './by-subject.ts'
 import { isDisturbed } from './going-down.ts'
 import { everyUnitOf, fleetIdOf, unitOf } from './registry-history.ts'
 import { isLeftAlone } from './stops.ts'
-import { each, type Invariant } from '../invariant.ts'
+import type { Event } from '../../history/event.ts'
+import { appliedOf } from '../history/applied.ts'
+import { both, type Counted, each, type Invariant } from '../invariant.ts'
 import { clock } from '../history/clock.ts'
 import { heardBy } from '../history/clock-slack.ts'
 import type { Reboot, View } from '../history/view.ts'
@@ -23,19 +25,37 @@ export const stoppedBeforeReboot: Invariant = {
   promise: 'A machine that reboots by itself stops its units first.',
   nature: 'safety',
   cases: 'running unit',
-  judge: (view) => each(runningAtReboots(view), (running) => leftRunning(view, running) ?? cutShort(view, running)),
+  judge: (view) =>
+    both(
+      each(runningAtReboots(view), (running) => leftRunning(view, running) ?? cutShort(view, running)),
+      () => stoppedBeforeShutdown(view),
+    ),
 }
 
-function leftRunning(
+const leftRunning = (view: View, { reboot: { started }, copy }: Running): Violation | undefined =>
+  takenDownWith(view, copy, started, 'reboot')
+
+/** It tells nothing of a shutdown until it is off, so that counts from the request. */
+function stoppedBeforeShutdown(view: View): Counted {
+  const running = [...view.expected.removes].flatMap(([step, machine]) => {
+    const asked = appliedOf(view).get(step)
+    return asked ? Array.from(copiesAt(view, machine).around(asked.at), (copy) => ({ copy, asked })) : []
+  })
+  return each(running, ({ copy, asked }) => takenDownWith(view, copy, asked, 'shutdown'))
+}
+
+function takenDownWith(
   view: View,
-  { reboot: { machine, started }, copy: { unit, up, end } }: Running,
+  { unit, machine, up, end }: Copy,
+  started: Pick<Event, 'id' | 'at'>,
+  why: 'reboot' | 'shutdown',
 ): Violation | undefined {
-  if (end?.kind !== 'machine.off' || end.why !== 'reboot') return undefined
+  if (end?.kind !== 'machine.off' || end.why !== why) return undefined
   if (end.at - started.at >= (view.tuning.fleet?.drainMs ?? 0)) return undefined
   // The machine may have shown that it stops, though nobody saw its process end any more.
   if (statesOn(view, placeByFleetId({ unit, machine }, view)).hasBetween(started.at, end.at)) return undefined
   return {
-    says: `${machine} rebooted at ${clock(end.at)} while ${unit} ran, which it had not stopped.`,
+    says: `${machine} ${why === 'reboot' ? 'rebooted' : 'was shut down'} at ${clock(end.at)} while ${unit} ran, which it had not stopped.`,
     at: end.at,
     events: [up.id, started.id, end.id],
   }

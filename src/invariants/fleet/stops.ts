@@ -74,6 +74,16 @@ function startFailed(view: View, stop: Stop): boolean {
   return result === 'timeout' || (result === 'exit-code' && shown.some(({ sub }) => sub === 'start-post'))
 }
 
+/** When the unit was last shown at rest before the process came up: its start was ordered no earlier. */
+export function restedAt(view: View, stop: Stop): number {
+  const states = statesOn(view, placeOf(stop))
+  for (let shown = states.lastUntil(stop.up.at); shown; shown = states.lastBefore(shown.at)) {
+    const atOnce = [...states.between(shown.at, shown.at)]
+    if (atOnce.some(({ active }) => active === 'inactive' || active === 'failed')) return shown.at
+  }
+  return stop.up.at
+}
+
 /** What systemd shows while it stops a unit. */
 const STOPS: ReadonlySet<string> = new Set(['stop', 'stop-sigterm'])
 

@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from '@jest/globals'
 import { jobKey } from '../../fleet/registry/keys.ts'
+import { violatedBy } from '../../harness/judge.ts'
 import { about, breaks } from '../updates/update-story-fixture.ts'
 import { FleetStory, PLAIN, service } from './fleet-story-fixture.ts'
 
@@ -94,11 +95,16 @@ describe('units-accepted', () => {
     ['a list', '404', { step: LIST }],
     ['metadata', '500', { step: SET }],
     ['metadata', '400', { step: SET }],
-    ['the destruction of a unit that is there', '404', { step: DESTROY, before: having('db.service') }],
     ['the stop of a unit that is there', '409', { step: STOP, before: having('db.service') }],
   ])('is violated by a machine that answers %s with %s, though nothing is in its way', (_, status, way) =>
     breaks(failing(status, way), 'units-accepted', new RegExp(`(failed|was refused) at .* in its way: ${status}\\.$`)),
   )
+
+  test('and by a 404 for a unit that is there, which is untrue too', () =>
+    expect(violatedBy(failing('404', { step: DESTROY, before: having('db.service') }).judged())).toEqual([
+      'units-accepted',
+      'known-everywhere',
+    ]))
 
   test('is violated by a machine that never answers, though nothing is in its way', () =>
     breaks(calm({ detail: 'timed out', waitMs: 10_000 }), 'units-accepted', /came to nothing at .*: timed out\.$/))

@@ -15,6 +15,7 @@ import { tiesOf } from '../../fleet/manager/read/ties.ts'
 import { hasAllItNeeds } from '../rules/ties.ts'
 import {
   failedOn,
+  offOf,
   type OfUnit,
   placeByFleetId,
   placeOf,
@@ -26,9 +27,11 @@ import {
 import { placementsOf } from './placements.ts'
 import { copiesAt } from './copies.ts'
 import { isToHavePlace, surelyHasPlaceFor } from './places.ts'
-import { fleetIdOf, registryAsOf, registryDuring, sharesId } from './registry-history.ts'
+import { fleetIdOf, registryAsOf, registryDuring, sharesId, unitOf } from './registry-history.ts'
 import { isUnusable } from './shown-units.ts'
 import { saysSilent } from './silence.ts'
+import { isLeftAlone } from './stops.ts'
+import { wantedOn } from './wanted-on.ts'
 
 /**
  * The next machine reboots as soon as this boot is good: if its units have yet to start, they are down on both. Only those are looked at that
@@ -115,7 +118,7 @@ function notBack(view: View, { good }: Boot): Missing | undefined {
   const during = registryDuring(view, registeredAt(view, id, good.at) ?? good.at, good.at)
   for (const { up } of copiesAt(view, good.machine).around(reboot.started.at)) {
     const absence = { up, id, from: reboot.started.at, until: good.at, during }
-    const lacks = withoutMachine(view, absence) ?? notServing(view, absence)
+    const lacks = withoutMachine(view, absence) ?? notServing(view, absence) ?? globalNotBack(view, absence)
     if (lacks !== undefined) return { says: `${up.unit}, which ran there before${lacks}`, events: [up.id] }
   }
   return undefined
@@ -159,6 +162,17 @@ function notServing(view: View, { up, id, from, until, during }: Absence): strin
   const there = to === id ? '' : ` and is to run on ${to} since`
   if (to !== id && !hasComeUp(view, place, from, until)) return `${there}, had not been started`
   return isStarting(view, place, from, until) ? `${there}, did not answer yet` : undefined
+}
+
+/** A global unit has no claim, and comes back where it was. Nothing is said of one that may wait for others. */
+function globalNotBack(view: View, { up, id, from, until, during }: Absence): string | undefined {
+  const [unit, place] = [unitOf(view, up.unit, up.hash), { unit: up.unit, machine: id }]
+  if (unit?.requirements.global !== true || !isLeftAlone(view, unit) || sharesId(view, id)) return undefined
+  const known = during.slice(during.findIndex(({ machines }) => machines.has(id)))
+  if (known.length === 0 || known.some((registry) => wantedOn(registry, { ...place, hash: up.hash }) !== 'yes'))
+    return undefined
+  if (!hasComeUp(view, place, offOf(view, id).firstFrom(from)?.at ?? from, until)) return ', had not been started'
+  return isStarting(view, place, from, until) ? ', did not answer yet' : undefined
 }
 
 /**

@@ -10,6 +10,7 @@ import { breaks } from '../updates/update-story-fixture.ts'
 
 const DB = 'db.service'
 const running = () => new FleetStory().create(DB).run(DB, 'm0')
+const everywhere = () => new FleetStory().create(DB, GLOBAL).runGlobal(DB, 'm0')
 const garbled = (story = running()) => story.set(DB, 'bogus' as TargetState)
 const stopping = (story: FleetStory) => story.shows(DB, 'm0', 'deactivating', 'stop-sigterm')
 
@@ -18,6 +19,7 @@ describe('unknown-left-alone', () => {
 
   test.each<[string, FleetStory]>([
     ['its target state', stopping(garbled())],
+    ['its target state, and is global', stopping(garbled(everywhere()))],
     ['its target state, and had been stopped before', stopping(garbled(running().stop(DB, 'm0').run(DB, 'm0')))],
   ])('is violated by a unit that is stopped as nobody can read %s', (_, story) => {
     breaks(story, 'unknown-left-alone', says)
@@ -37,7 +39,7 @@ describe('unknown-left-alone', () => {
     ['is to be stopped after all', stopping(garbled().set(DB, 'loaded'))],
     ['was to move before that', stopping(garbled(running().displace(DB, 'm0').place(DB, 'm1').place(DB, 'm0')))],
     ['had lost its claim', stopping(garbled().expire('m0', DB))],
-    ['is global, and has none', stopping(garbled(new FleetStory().create(DB, GLOBAL).runGlobal(DB, 'm0')))],
+    ['is global, and was to be stopped before that', stopping(garbled(everywhere().set(DB, 'loaded')))],
   ])('holds where it %s', (_, story) => holds(story))
 
   test('holds where its machine goes down, and not where it went down long after', () => {

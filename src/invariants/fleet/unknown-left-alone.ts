@@ -5,8 +5,10 @@ import { goesDown } from './going-down.ts'
 import { heardBy } from '../history/clock-slack.ts'
 import { held, type Invariant, violated } from '../invariant.ts'
 import { clock } from '../history/clock.ts'
-import { heardSince, registryDuring, registryOf, versionsSince } from './registry-history.ts'
-import { isSystemdsOwn, type Stop, stopsIn } from './stops.ts'
+import { heardSince, registryDuring, registryOf, unitOf, versionsSince } from './registry-history.ts'
+import { isSystemdsOwn, restedAt, type Stop, stopsIn } from './stops.ts'
+import { wantedOn } from './wanted-on.ts'
+import type { Violation } from '../verdict.ts'
 import { memoised } from '../history/memo.ts'
 import type { View } from '../history/view.ts'
 
@@ -22,21 +24,44 @@ export const unknownLeftAlone: Invariant = {
   cases: 'unreadable unit',
   judge(view) {
     for (const stop of everUnreadable(view).size === 0 ? [] : stopsIn(view)) {
-      const { unit, machine, at, id } = stop
+      const { unit, machine, at } = stop
       if (!everUnreadable(view).has(unit) || isSystemdsOwn(view, stop)) continue
       const since = lastClaim(view, stop)
-      if (since === undefined) continue
+      if (since === undefined) {
+        if (isGlobalLeftUnknown(view, stop)) return violated(stoppedUnknown(stop, []))
+        continue
+      }
       const known = versionsSince(view, since, heardBy(view, at))
       const last = known.findLast(({ snapshot }) => isUnknown(stop, snapshot))
       if (last === undefined) continue
       if (known.some((version) => version.at <= at && version.snapshot.claims.get(unit) !== machine)) continue
       if (known.some(({ snapshot }) => saysStop(stop, snapshot)) || goesDown(view, stop)) continue
       if (mayHaveHeardLate(view, stop)) continue
-      const says = `${machine} stopped ${unit} at ${clock(at)}, though nobody could read what it was to be.`
-      return violated({ says, at, events: [id, ...last.events.map((write) => write.id)] })
+      return violated(stoppedUnknown(stop, last.events))
     }
     return held(unreadableIn(view).size)
   },
+}
+
+const stoppedUnknown = ({ unit, machine, at, id }: Stop, writes: readonly { readonly id: string }[]): Violation => ({
+  says: `${machine} stopped ${unit} at ${clock(at)}, though nobody could read what it was to be.`,
+  at,
+  events: [id, ...writes.map((write) => write.id)],
+})
+
+/** A global unit has no claim: since it was first to run there, each record said so, or could not be read, as the last one. */
+function isGlobalLeftUnknown(view: View, stop: Stop): boolean {
+  const { unit, hash, machine, up, at } = stop
+  if (unitOf(view, unit, hash)?.requirements.global !== true || goesDown(view, stop)) return false
+  if (fencedOf(view, machine).hasBetween(up.at, heardBy(view, at))) return false
+  const words = registryDuring(view, heardSince(view, restedAt(view, stop)), heardBy(view, at)).map((snapshot) => {
+    const job = snapshot.jobs.get(unit)
+    return job && isUnreadable(job) && snapshot.machines.has(machine) ? 'unknown' : wantedOn(snapshot, stop)
+  })
+  const since = words.slice(words.indexOf('yes'))
+  return (
+    words.includes('yes') && since.at(-1) === 'unknown' && since.every((word) => word === 'yes' || word === 'unknown')
+  )
 }
 
 /** The units that nobody could read at some time. */

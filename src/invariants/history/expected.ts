@@ -83,6 +83,8 @@ export interface Expected {
   readonly sound: ReadonlySet<string>
   /** Releases that nobody whom machines trust has signed. */
   readonly untrusted: ReadonlySet<string>
+  /** Releases that are healthy whenever they boot. */
+  readonly healthy: ReadonlySet<string>
   /** Releases of which no boot is ever healthy. */
   readonly ill: ReadonlySet<string>
   /** The machine that is asked for a change of a unit or for a list, by the step's number. */
@@ -111,6 +113,8 @@ export interface Expected {
   readonly revokes: ReadonlyMap<number, MachineId>
   /** The machine that a step asks to reboot, by the step's number. */
   readonly reboots: ReadonlyMap<number, MachineId>
+  /** The machine on which a step runs `locksmithctl reboot`, by the step's number. */
+  readonly rebootsByHand: ReadonlyMap<number, MachineId>
   /** The machine that a step asks to check for an update, by the step's number. */
   readonly checks: ReadonlyMap<number, MachineId>
   /** The machine that a step shuts down for good, by the step's number. */
@@ -124,6 +128,7 @@ export const NOTHING_EXPECTED: Expected = {
   notRunning: new Set(),
   sound: new Set(),
   untrusted: new Set(),
+  healthy: new Set(),
   ill: new Set(),
   asked: new Map(),
   states: new Map(),
@@ -138,6 +143,7 @@ export const NOTHING_EXPECTED: Expected = {
   lingersMs: new Map(),
   revokes: new Map(),
   reboots: new Map(),
+  rebootsByHand: new Map(),
   checks: new Map(),
   removes: new Map(),
   configures: undefined,

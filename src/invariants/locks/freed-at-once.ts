@@ -3,11 +3,12 @@ import { machineOf } from '../../machine/topology.ts'
 import type { Tuning } from '../../machine/tuning.ts'
 import { isCalm } from '../history/calm.ts'
 import { clock } from '../history/clock.ts'
-import { inForce } from '../history/configurations.ts'
+import { configurationsOf, inForce } from '../history/configurations.ts'
 import { eventsOf } from '../history/kinds.ts'
 import { Timeline } from '../history/timeline.ts'
 import type { Version, View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
+import { semaphoresDuring } from './semaphores.ts'
 import { slotsOf } from './slots.ts'
 
 /** A slot that was held when its machine had booted well. */
@@ -16,6 +17,8 @@ interface Due {
   readonly taken: Version
   readonly good: { readonly id: string; readonly at: number }
   readonly freed: Version
+  /** For so long it is to keep the slot: `soak-kept` sees to that. */
+  readonly soakMs: number
 }
 
 /** One that is never given back is for `locks-drain` to judge. Source: flatcar/Flatcar #408 (a slot that was kept until the next reboot). */
@@ -25,29 +28,61 @@ export const freedAtOnce: Invariant = {
   nature: 'safety',
   cases: 'slot',
   judge: (view) =>
-    each(undisturbed(view), ({ holder, taken, good, freed, withinMs }) => {
-      if (freed.event.at <= good.at + withinMs) return undefined
+    each(chancesOf(view), ({ holder, taken, good, freed, from, withinMs }) => {
+      if (freed.event.at <= from + withinMs) return undefined
+      const since = from > good.at ? ` from ${clock(from)} on` : ''
       return {
-        says: `${holder} had booted well at ${clock(good.at)} and kept its slot until ${clock(freed.event.at)}, though nothing disturbed the cluster in the ${withinMs / 1000} s that it had to give it back.`,
-        at: good.at + withinMs,
+        says: `${holder} had booted well at ${clock(good.at)} and kept its slot until ${clock(freed.event.at)}, though nothing disturbed the cluster in the ${withinMs / 1000} s${since} that it had to give it back.`,
+        at: from + withinMs,
         events: [taken.event.id, good.id, freed.event.id],
       }
     }),
 }
 
-/** What comes after a slot was due is no excuse: mostly it is the reboot of the machine that was kept waiting. */
-function* undisturbed(view: View): Generator<Due & { readonly withinMs: number }> {
+/** A calm stretch that is long enough to give the slot back. */
+interface Chance {
+  readonly from: number
+  readonly withinMs: number
+}
+
+function* chancesOf(view: View): Generator<Due & Chance> {
   for (const due of duesOf(view)) {
-    const { good, freed } = due
-    const withinMs = allowedMs(view, due)
-    // the boot itself disturbed the cluster until then
-    if (isCalm(view, good.at + 1, Math.min(freed.event.at, good.at + withinMs))) yield { ...due, withinMs }
+    const chance = afterBoot(view, due) ?? afterTrouble(view, due)
+    if (chance && !soaksAnew(view, due)) yield { ...due, ...chance }
   }
 }
 
-function allowedMs(view: View, { holder, taken, good, freed }: Due): number {
+/** What comes after a slot was due is no excuse: mostly it is the reboot of the machine that was kept waiting. */
+function afterBoot(view: View, due: Due): Chance | undefined {
+  const { good, freed, soakMs } = due
+  const withinMs = soakMs + allowedMs(view, due)
+  // the boot itself disturbed the cluster until then
+  return isCalm(view, good.at + 1, Math.min(freed.event.at, good.at + withinMs))
+    ? { from: good.at, withinMs }
+    : undefined
+}
+
+/** However long it has tried in vain, no pause is longer than the longest. What follows the release disturbs from a call before it on. */
+function afterTrouble(view: View, { holder, taken, good, freed, soakMs }: Due): Chance | undefined {
+  const { tuning } = view
+  const withinMs = soakMs + 2 * tuning.lockBackoffMaxMs + tuning.reconcileMs + patienceMs(tuning, MOST_RACES)
+  const until = freed.event.at - tuning.callTimeoutMs - 1
+  const from = until - withinMs
+  if (from <= good.at || !isCalm(view, from, until) || racesLost(view, holder, from, until) > 0) return undefined
+  return semaphoresDuring(view, taken.group, from, until).includes(undefined) ? undefined : { from, withinMs }
+}
+
+/** A daemon that is started anew, by a new configuration or an operator's reboot, begins its soak again. */
+const soaksAnew = (view: View, { holder, good, freed, soakMs }: Due): boolean =>
+  soakMs > 0 &&
+  (configurationsOf(view, holder).some(({ at }) => good.at <= at && at <= freed.event.at) ||
+    eventsOf(view, 'operator.answered').some(
+      ({ step, at }) => view.expected.rebootsByHand.get(step) === holder && good.at <= at && at <= freed.event.at,
+    ))
+
+function allowedMs(view: View, { holder, taken, good, freed, soakMs }: Due): number {
   const [freedAt, leastMs] = [freed.event.at, patienceMs(view.tuning, 0)]
-  if (freedAt <= good.at + leastMs) return leastMs
+  if (freedAt <= good.at + soakMs + leastMs) return leastMs
   // A daemon looks at other groups than its own after a first wait, as if it had lost a race. An operator's reboot starts it anew.
   const isOfOther = hasLeft(view, holder, taken, good.at)
   if (isOfOther && eventsOf(view, 'operator.answered').some(({ at }) => good.at <= at && at <= freedAt)) return Infinity
@@ -85,7 +120,7 @@ function* duesOf(view: View): Generator<Due> {
   )
   for (const { holder, taken, freed } of slotsOf(view)) {
     const good = boots.get(holder)?.firstAfter(taken.event.at)
-    if (machineOf(view.topology, holder)?.soakMs !== undefined) continue // `soak-kept` judges it, and `locks-drain`
-    if (good && good.at < freed.event.at) yield { holder, taken, good, freed }
+    const soakMs = machineOf(view.topology, holder)?.soakMs ?? 0
+    if (good && good.at < freed.event.at) yield { holder, taken, good, freed, soakMs }
   }
 }

@@ -1,10 +1,10 @@
 import { semaphoreKey } from '../../locksmith/semaphore.ts'
-import { machineOf } from '../../machine/topology.ts'
+import { machineOf, strategyOf } from '../../machine/topology.ts'
 import { type Invariant, each } from '../invariant.ts'
 import { clock } from '../history/clock.ts'
-import { configurationsOf } from '../history/configurations.ts'
+import { configurationsOf, inForce } from '../history/configurations.ts'
 import { eventsOf } from '../history/kinds.ts'
-import { stoodStill } from '../history/stood-still.ts'
+import { ranFor, stoodStill } from '../history/stood-still.ts'
 import { needsLock } from './overlap.ts'
 import { countWhere } from '../history/timeline.ts'
 import { grantOf, type Reboot, semaphoreAt, type Version, type View } from '../history/view.ts'
@@ -21,15 +21,18 @@ export const rebootHoldsLock: Invariant = {
   nature: 'safety',
   cases: 'reboot',
   judge(view) {
-    return each(view.reboots.filter(needsLock), (reboot) => {
-      const why = notHolding(view, reboot)
-      if (why === undefined) return undefined
-      return {
-        says: `${reboot.machine} began a reboot at ${clock(reboot.started.at)} without ${why.without ?? 'the lock'}: ${why.says}.`,
-        at: reboot.started.at,
-        events: [...why.events, reboot.started.id],
-      }
-    })
+    return each(
+      view.reboots.filter((reboot) => needsLock(reboot) || toldToLock(view, reboot)),
+      (reboot) => {
+        const why = needsLock(reboot) ? notHolding(view, reboot) : byOldStrategy(view, reboot)
+        if (why === undefined) return undefined
+        return {
+          says: `${reboot.machine} began a reboot at ${clock(reboot.started.at)} without ${why.without ?? 'the lock'}: ${why.says}.`,
+          at: reboot.started.at,
+          events: [...why.events, reboot.started.id],
+        }
+      },
+    )
   },
 }
 
@@ -38,6 +41,22 @@ interface Why {
   readonly without?: string
   readonly says: string
   readonly events: readonly string[]
+}
+
+/** The configuration by which the machine was to take the lock, if it has had that for a call's time. */
+function toldToLock(view: View, { machine, started }: Reboot) {
+  const spec = machineOf(view.topology, machine)
+  const last = configurationsOf(view, machine).findLast(({ at }) => at <= started.at)
+  if (!spec || !last || ranFor(view, machine, view.tuning.callTimeoutMs, started.at) < last.at) return undefined
+  return ['etcd-lock', 'fleetlock'].includes(strategyOf(inForce(view, spec, started.at))) ? last : undefined
+}
+
+/** The other judges take the strategy of a reboot on the machine's word. */
+function byOldStrategy(view: View, reboot: Reboot): Why | undefined {
+  const told = toldToLock(view, reboot)
+  if (told === undefined) return undefined
+  const says = `it went by the strategy ${reboot.started.strategy}, and has had ${told.strategy} since ${clock(told.at)}`
+  return { says, events: [told.id] }
 }
 
 function notHolding(view: View, reboot: Reboot): Why | undefined {

@@ -30,11 +30,21 @@ test('with a window the time counts from when that opens', () => {
   expect(verdictOn(waiting().wait(90_000).acquire('m0').begin('m0')).kind).toBe('violated')
 })
 
-test('a window that closes before an attempt is over asks for nothing, nor one by a clock that was set', () => {
+test('a window that closes before an attempt is over asks for nothing', () => {
   expect(verdictOn(waiting('1s').wait(90_000)).kind).toBe('holds')
-  const set = waiting()
-  for (const skewMs of [-30_000, 0]) set.wait(1_000).say('world', { kind: 'machine.clock', machine: 'm0', skewMs })
-  expect(verdictOn(set.wait(90_000)).kind).toBe('holds')
+})
+
+test('nor does one by a clock that is wrong, until the machine has had time to notice that it is right again', () => {
+  const wrongFor = (ms: number): LockStory => {
+    const story = waiting()
+    story.say('world', { kind: 'machine.clock', machine: 'm0', skewMs: -30_000 })
+    story.wait(ms).say('world', { kind: 'machine.clock', machine: 'm0', skewMs: 0 })
+    return story
+  }
+  const rebootingAfter = (ms: number, story: LockStory) => verdictOn(story.wait(ms).acquire('m0').begin('m0')).kind
+  expect(rebootingAfter(5_000, wrongFor(80_000))).toBe('holds')
+  expect(rebootingAfter(10_000, wrongFor(80_000))).toBe('violated')
+  expect(rebootingAfter(90_000, wrongFor(1_000))).toBe('violated')
 })
 
 test('nor does a machine have to begin at once that had a window for a moment', () => {

@@ -9,8 +9,9 @@ import { eventsAmong, eventsOf } from '../history/kinds.ts'
 import { memoised } from '../history/memo.ts'
 import { Timeline } from '../history/timeline.ts'
 import type { View } from '../history/view.ts'
-import { each, type Invariant } from '../invariant.ts'
+import { both, type Counted, each, type Invariant } from '../invariant.ts'
 import { forItsServer, needWords, type RebootNeed } from '../waits.ts'
+import { requestsNoted } from './orders-taken.ts'
 import { semaphoresDuring } from './semaphores.ts'
 import { opensAt } from './windows.ts'
 
@@ -23,21 +24,23 @@ export const rebootsAtOnce: Invariant = {
   promise: 'Undisturbed, a machine that needs a reboot begins it at once, where the lock is free and its window open.',
   nature: 'safety',
   cases: 'need',
-  judge(view) {
-    const withinMs = patienceMs(view)
-    return each(needsOf(view, withinMs), ({ need, group, from, begunAt }) => {
-      if (begunAt <= from + withinMs) return undefined
-      const opened = from > need.at ? `its window had opened at ${clock(from)}, ` : ''
-      const holders = semaphoresDuring(view, group, from, from + withinMs).at(-1)?.holders ?? []
-      const free = holders.length === 0 ? 'the lock was free' : 'a slot was free'
-      const lock = holders.includes(need.machine) ? 'it held a slot' : free
-      return {
-        says: `${need.machine} ${needWords(need)} at ${clock(need.at)}, and had not begun to reboot at ${clock(from + withinMs)}, though ${opened}${lock} and nothing disturbed the cluster.`,
-        at: from + withinMs,
-        events: [need.id],
-      }
-    })
-  },
+  judge: (view) => both(needsMet(view), () => requestsNoted(view)),
+}
+
+function needsMet(view: View): Counted {
+  const withinMs = patienceMs(view)
+  return each(needsOf(view, withinMs), ({ need, group, from, begunAt }) => {
+    if (begunAt <= from + withinMs) return undefined
+    const opened = from > need.at ? `its window had opened at ${clock(from)}, ` : ''
+    const holders = semaphoresDuring(view, group, from, from + withinMs).at(-1)?.holders ?? []
+    const free = holders.length === 0 ? 'the lock was free' : 'a slot was free'
+    const lock = holders.includes(need.machine) ? 'it held a slot' : free
+    return {
+      says: `${need.machine} ${needWords(need)} at ${clock(need.at)}, and had not begun to reboot at ${clock(from + withinMs)}, though ${opened}${lock} and nothing disturbed the cluster.`,
+      at: from + withinMs,
+      events: [need.id],
+    }
+  })
 }
 
 /** One attempt that loses its race, and one that does not. With FleetLock a request that was given up is waited out first. */

@@ -3,8 +3,10 @@ import { clock } from '../history/clock.ts'
 import { eventsOf } from '../history/kinds.ts'
 import { stoodStill } from '../history/stood-still.ts'
 import { toldBy } from '../history/told-by.ts'
-import { each, type Invariant } from '../invariant.ts'
+import type { View } from '../history/view.ts'
+import { both, each, type Invariant } from '../invariant.ts'
 import { show } from './explain.ts'
+import { operatorsLetIn } from './orders-taken.ts'
 import { repeatedBy } from './refusals.ts'
 import { semaphoresDuring } from './semaphores.ts'
 
@@ -18,16 +20,18 @@ export const refusedWhenFull: Invariant = {
   promise: 'Nobody is told that the lock is taken while there is a free slot.',
   nature: 'safety',
   cases: 'refusal',
-  judge: (view) =>
-    each(eventsOf(view, 'lock.busy'), (busy) => {
-      const { by, group, at, id } = busy
-      const from = at - 2 * view.tuning.callTimeoutMs
-      const readFrom = Math.max(from, (repeatedBy(view, busy)?.at ?? -Infinity) - CLOCK_SLACK_MS)
-      const known = semaphoresDuring(view, group, readFrom, at + CLOCK_SLACK_MS)
-      if (!known.every((semaphore) => semaphore !== undefined && semaphore.free > 0)) return undefined
-      if (stoodStill(view, toldBy(busy), from, at)) return undefined
-      const stood = semaphoresDuring(view, group, at, at).at(-1)
-      const says = `${by} was told at ${clock(at)} that the lock is taken, and there was a free slot all the time: the semaphore was "${show(stood)}".`
-      return { says, at, events: [id] }
-    }),
+  judge: (view) => both(daemonsLetIn(view), () => operatorsLetIn(view)),
 }
+
+const daemonsLetIn = (view: View) =>
+  each(eventsOf(view, 'lock.busy'), (busy) => {
+    const { by, group, at, id } = busy
+    const from = at - 2 * view.tuning.callTimeoutMs
+    const readFrom = Math.max(from, (repeatedBy(view, busy)?.at ?? -Infinity) - CLOCK_SLACK_MS)
+    const known = semaphoresDuring(view, group, readFrom, at + CLOCK_SLACK_MS)
+    if (!known.every((semaphore) => semaphore !== undefined && semaphore.free > 0)) return undefined
+    if (stoodStill(view, toldBy(busy), from, at)) return undefined
+    const stood = semaphoresDuring(view, group, at, at).at(-1)
+    const says = `${by} was told at ${clock(at)} that the lock is taken, and there was a free slot all the time: the semaphore was "${show(stood)}".`
+    return { says, at, events: [id] }
+  })

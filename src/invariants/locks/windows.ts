@@ -62,18 +62,23 @@ export function mayHaveBeenOpen(view: View, spec: MachineSpec, at: number, earli
 }
 
 /**
- * When the machine's window is first open for so long, between two instants. Undefined: never, or its clock or its hours were set
- * meanwhile: it need not notice that at once.
+ * When the machine's window is first open for so long, between two instants. It need not notice at once that its clock is right again,
+ * so then it counts from its next look. Undefined: never, or its clock is wrong, or its hours were set meanwhile.
  */
 export function opensAt(view: View, spec: MachineSpec, from: number, to: number, forMs: number): number | undefined {
   const startsAt = startOf(view.startsAt)
   const opens = firstOpen(inForce(view, spec, from), startsAt + from, startsAt + to, forMs)
   if (opens === undefined) return undefined
   const until = opens - startsAt + forMs
-  const isSet =
-    skewsDuring(view, spec.id, from, until).some((skewMs) => skewMs !== 0) ||
-    configurationsOf(view, spec.id).some(({ at }) => from < at && at <= Math.min(until, to))
-  return isSet ? undefined : opens - startsAt
+  if (configurationsOf(view, spec.id).some(({ at }) => from < at && at <= Math.min(until, to))) return undefined
+  if (skewsDuring(view, spec.id, from, until).every((skewMs) => skewMs === 0)) return opens - startsAt
+  const sets = eventsOf(view, 'machine.clock').filter(({ machine }) => machine === spec.id)
+  const set = sets.slice(sets.findLastIndex(({ at }) => at <= until)).find(({ skewMs }) => skewMs === 0)
+  if (set === undefined) return undefined
+  const { reconcileMs, lockBackoffMaxMs, callTimeoutMs } = view.tuning
+  const noticedAt = set.at + reconcileMs + lockBackoffMaxMs + 2 * callTimeoutMs
+  const isKept = !configurationsOf(view, spec.id).some(({ at }) => from < at && at <= noticedAt)
+  return isKept && noticedAt < to ? opensAt(view, spec, noticedAt, to, forMs) : undefined
 }
 
 /** The time of day at the machine, in the zone of its window, and the window. */

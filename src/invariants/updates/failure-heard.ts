@@ -2,10 +2,13 @@ import type { EventOf, MachineId } from '../../history/event.ts'
 import { APP_STATUS, GOES_ON } from '../../updates/omaha/codes.ts'
 import { both, each, type Invariant } from '../invariant.ts'
 import { eventsAmong, hasSlots } from '../history/kinds.ts'
+import { isCalm } from '../history/calm.ts'
 import { clock } from '../history/clock.ts'
+import { CLOCK_SLACK_MS, heardBy } from '../history/clock-slack.ts'
 import type { View } from '../history/view.ts'
+import type { Violation } from '../verdict.ts'
 import { declinesTold } from './declines-told.ts'
-import { grantsOf } from './instances.ts'
+import { grantsOf, instancesOf, isGrant } from './instances.ts'
 import { reportCameLate } from './late-reports.ts'
 
 type Failed = EventOf<'update.failed'> | EventOf<'update.refused'>
@@ -29,6 +32,7 @@ export const failureHeard: Invariant = {
 
 const failuresHeard = (view: View) =>
   each(answersAfter(view), ({ failed, checked }) => {
+    if (checked.result === 'update') return uncounted(view, { failed, checked })
     if (checked.result !== 'denied' || checked.why !== APP_STATUS.updateInProgress) return undefined
     if (isGrantedAnew(view, failed, checked) || reportCameLate(view, failed.at, checked)) return undefined
     const { machine, version, at } = failed
@@ -38,6 +42,24 @@ const failuresHeard = (view: View) =>
       events: [failed.id, checked.id],
     }
   })
+
+/** A server that gives it again under the same grant has counted no failure, and no policy stops the rollout. */
+function uncounted(view: View, { failed, checked }: Answer): Violation | undefined {
+  const { machine, version, at } = failed
+  if (checked.version !== version || !isCalm(view, at, checked.at)) return undefined
+  const stored = instancesOf(view).filter(
+    ({ instance }) => instance?.machine === machine && instance.track === checked.track,
+  )
+  const before = stored.findLast(({ event }) => event.at < at - CLOCK_SLACK_MS)
+  const since = stored.filter(({ event }) => at - CLOCK_SLACK_MS <= event.at && event.at <= heardBy(view, checked.at))
+  if (!before?.instance?.updateInProgress || since.some((each) => !each.instance?.updateInProgress || isGrant(each)))
+    return undefined
+  return {
+    says: `${machine} was given ${version} again at ${clock(checked.at)} under the same grant: the server has not counted that it failed at ${clock(at)}.`,
+    at: checked.at,
+    events: [failed.id, checked.id],
+  }
+}
 
 /** Then it is the new update that the machine is taken to be at, and `grant-heard` speaks of that. */
 const isGrantedAnew = (view: View, failed: Failed, checked: Answer['checked']): boolean =>

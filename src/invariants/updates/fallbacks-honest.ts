@@ -1,8 +1,11 @@
 import type { EventOf } from '../../history/event.ts'
+import { isStarved } from '../history/calm.ts'
 import { clock } from '../history/clock.ts'
 import { eventsOf } from '../history/kinds.ts'
+import { stoodStill } from '../history/stood-still.ts'
 import { type MachineEvent, traceOf } from '../history/traces.ts'
-import { each, type Invariant } from '../invariant.ts'
+import type { View } from '../history/view.ts'
+import { both, type Counted, each, held, type Invariant } from '../invariant.ts'
 
 /**
  * A machine never installs again what it fell back from, its server may stop the rollout for that, and every other judge believes it.
@@ -13,17 +16,35 @@ export const fallbacksHonest: Invariant = {
   promise: 'A machine says that it fell back from a release only if it has tried to boot that, as often as it was to.',
   nature: 'safety',
   cases: 'fallback',
-  judge: (view) =>
-    each(eventsOf(view, 'update.rolled-back'), (said) => {
-      const { machine, version, at, id } = said
-      const given = view.tuning.updates?.bootTries ?? 1
-      const tried = triedUntil(said, traceOf(view, machine))
-      if (tried === undefined || tried.times >= given) return undefined
-      const { written, times } = tried
-      const booted = times === 0 ? 'never booted' : `given ${times} of its ${given} tries`
-      const says = `${machine} said at ${clock(at)} that it had fallen back from ${version}, which it had written at ${clock(written.at)} and ${booted}.`
-      return { says, at, events: [written.id, id] }
-    }),
+  judge: (view) => both(triedFirst(view), () => illWhereSaid(view)),
+}
+
+const triedFirst = (view: View) =>
+  each(eventsOf(view, 'update.rolled-back'), (said) => {
+    const { machine, version, at, id } = said
+    const given = view.tuning.updates?.bootTries ?? 1
+    const tried = triedUntil(said, traceOf(view, machine))
+    if (tried === undefined || tried.times >= given) return undefined
+    const { written, times } = tried
+    const booted = times === 0 ? 'never booted' : `given ${times} of its ${given} tries`
+    const says = `${machine} said at ${clock(at)} that it had fallen back from ${version}, which it had written at ${clock(written.at)} and ${booted}.`
+    return { says, at, events: [written.id, id] }
+  })
+
+/**
+ * A watchdog that asks for more than the release's own health, such as the store, throws a good release away for a fault of something else.
+ * It may have had too little time: where the machine stood still, or had no processor.
+ */
+function illWhereSaid(view: View): Counted {
+  const { goodAfterMs, callTimeoutMs, updates } = view.tuning
+  if (updates === undefined || updates.healthWithinMs < goodAfterMs + callTimeoutMs) return held(0)
+  return each(eventsOf(view, 'boot.unhealthy'), ({ machine, boot, at, id }) => {
+    const slot = eventsOf(view, 'boot.slot').findLast((each) => each.machine === machine && each.boot === boot)
+    if (!slot || slot.payload === null || !view.expected.healthy.has(slot.version)) return undefined
+    if (stoodStill(view, machine, slot.at, at) || isStarved(view, slot.at, at)) return undefined
+    const says = `${machine} took ${slot.version} for unhealthy at ${clock(at)}, and nothing is wrong with that release.`
+    return { says, at, events: [slot.id, id] }
+  })
 }
 
 /** When the release was written, and how many boots since can have been of it. */
@@ -32,9 +53,9 @@ export function triedUntil(
   trace: readonly MachineEvent[],
 ): { readonly written: MachineEvent; readonly times: number } | undefined {
   const before = trace.slice(0, trace.indexOf(said))
-  const written = before.findLast((event) => event.kind === 'slot.written' && event.version === said.version)
+  const index = before.findLastIndex((event) => event.kind === 'slot.written' && event.version === said.version)
+  const [written, since] = [before[index], before.slice(index)]
   if (written === undefined) return undefined
-  const since = before.slice(before.indexOf(written))
   const boots = since.filter(({ kind }) => kind === 'boot.started')
   const ofOthers = since.filter((event) => event.kind === 'boot.slot' && event.version !== said.version)
   return { written, times: boots.length - ofOthers.length }

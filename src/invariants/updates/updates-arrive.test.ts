@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from '@jest/globals'
 import type { Judgement } from '../verdict.ts'
+import { QUICK_UPDATES } from '../../machine/tuning.ts'
 import { markFloor } from '../../updates/rollout/release.ts'
 import { done } from '../../updates/rollout/decision-fixture.ts'
 import { violatedBy } from '../../harness/judge.ts'
@@ -85,11 +86,11 @@ describe('updates-arrive holds where', () => {
     holds(story)
   })
 
-  test('its download failed so often that it waits for long', () => {
+  test('its download failed so often that it may still wait', () => {
     const story = offered().grant('m0', '2.0.0')
     const failed = { kind: 'update.failed', machine: 'm0', version: '2.0.0', code: 9, why: 'cut' } as const
     for (let i = 0; i < 4; i++) story.tell('m0', failed)
-    holds(story)
+    expect(verdict(story.settle(QUICK_UPDATES.settleMs / 2 + 5_000))).toBe('holds')
   })
 
   test('the machine is not well, or has no power', () => {

@@ -68,19 +68,25 @@ function lateness(view: View, spec: MachineSpec, settled: number, until: number)
   if (next === undefined) return 'arrived'
   if (fellBack(failuresOf(view), id, next)) return undefined
   const tried = triesOf(traceOf(view, id), next, configured, view.expected.sound.has(next))
-  if (tried.refused || tried.failures > FEW || isInstalled(tried, next, offer)) return undefined
+  if (tried.refused || isInstalled(tried, next, offer)) return undefined
 
   const says = `${id} runs ${runs(boot)} since ${clock(boot.event.at)}, and has not come to run ${next} of ${offer.group.channel}`
   const events = [boot.event.id, ...(tried.checked ? [tried.checked.id] : [])]
+  const backsOffMs = tried.failures > FEW ? LONGEST_BACK_OFF * (view.tuning.updates?.payloadBackoffMs ?? Infinity) : 0
+  const backedOff = Math.max(ready, tried.failedAt) + backsOffMs
+  if (backsOffMs > 0 && until - backedOff < toleratedMs(view)) return undefined
   if (offer.stopped) return { says: `${says}: the group was stopped, against its policy`, chanceMs: Infinity, events }
   if (isHeldBack(view, offer.group.policy, track, id, until)) return undefined
   const given = givenAgainFrom(view, paceOf(view, track).instances.get(id), tried.checked, boot, offer)
-  const chanceMs = until - Math.max(ready, offer.since, tried.failedAt, given)
+  const chanceMs = until - Math.max(backedOff, offer.since, given)
   return { says: `${says}, ${saidLast(tried.checked)}`, chanceMs, events }
 }
 
-/** After more failures than this the machine's back-off is too long to judge it. */
+/** After more failures than this the machine's back-off counts, and it is judged only where the run outlasts that. */
 const FEW = 3
+
+/** In shortest waits, with their spread. A clock that was wrong makes none longer. */
+const LONGEST_BACK_OFF = 17
 
 interface Tries {
   readonly refused: boolean
