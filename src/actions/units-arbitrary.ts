@@ -48,6 +48,12 @@ const runs = (name: string, ...fleet: readonly string[]): DrawnUnit => ({
 /** Every machine runs it. */
 export const GLOBAL_UNIT = runs('logger.service', 'Global=true')
 
+/** The same as a service that is silent for so long at first. */
+export const globalReplica = (ms: number): DrawnUnit => ({
+  name: GLOBAL_UNIT.name,
+  text: unitText([`${SERVES} --start-ms ${ms}`], ['Global=true']),
+})
+
 /** Long enough for a unit that it conflicts with to be started meanwhile. */
 const stopsSlowly = (unit: DrawnUnit): DrawnUnit => ({ ...unit, text: unit.text.replace(APP, `${APP} --stop-ms 300`) })
 

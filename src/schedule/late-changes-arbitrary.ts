@@ -25,6 +25,7 @@ import {
   outOfTheBlue,
 } from './late-units-arbitrary.ts'
 import {
+  cutOffOnTrial,
   diskInDoubt,
   failsAfterOthers,
   powerFailsAgain,
@@ -114,6 +115,7 @@ const STORIES: readonly (readonly [Story, Share])[] = [
   [withdrawnAfterAll, publishing(oneIn(6, 60, 1))],
   [signaturesRequired, publishing(oneIn(12, 60, 5))],
   [failsAfterOthers, lots(5)],
+  [cutOffOnTrial, oneIn(24, 125)],
   [contradicted, oneIn(6, 60, 3)],
   [otherWindow, lots(9)],
   [askedElsewhere, oneIn(8, 64, 0)],

@@ -36,7 +36,7 @@ export function forgotten({ topology, tuning: { callTimeoutMs }, steps }: Schedu
   ]
 }
 
-/** A unit is made through one machine, and at once asked about through another, whose member is behind the others. */
+/** A unit is made through one machine, and at once asked about through another, whose member or whose watches are behind. */
 export function askedElsewhere({ topology, tuning, steps }: Schedule, chance: number): readonly Step[] {
   const members = membersOf(topology)
   const made = steps.find((step) => step.do === 'start-unit')
@@ -49,9 +49,15 @@ export function askedElsewhere({ topology, tuning, steps }: Schedule, chance: nu
   const { when, unit } = made
   const delayMs = delayOf(0.4 * tuning.electionMs)
   const behind = { when, machine: member, forMs: 2 * tuning.callTimeoutMs }
+  const lags: readonly Step[] = [
+    { ...behind, do: 'isolate-member' },
+    { ...behind, do: 'slow-peers', delayMs },
+    { ...behind, do: 'slow-watches', machine, delayMs },
+  ]
+  const verb = oneOf(['start-unit', 'start-unit', 'stop-unit', 'destroy-unit'] as const, chance, 123) ?? 'start-unit'
   return [
-    below(2, chance, 71) === 0 ? { ...behind, do: 'isolate-member' } : { ...behind, do: 'slow-peers', delayMs },
-    { when: { at: when.at + below(delayMs, chance, 72) }, do: 'start-unit', machine, unit },
+    ...inTurn(lags, chance, 71).slice(0, 1),
+    { when: { at: when.at + below(delayMs, chance, 72) }, do: verb, machine, unit },
   ]
 }
 
@@ -134,7 +140,9 @@ export function fleetRestarted({ topology, tuning: { callTimeoutMs } }: Schedule
 
 /** A broken client garbles the record of a unit that has had time to start. Drawn by itself it mostly names one that is not there. */
 export function garbledInUse({ tuning: { callTimeoutMs }, steps }: Schedule, chance: number): readonly Step[] {
-  const unit = oneOf(startedBy(steps), chance, 107)
+  // few are global, and they are told apart from the rest everywhere
+  const globals = startedBy(steps.filter((step) => 'file' in step && step.file?.includes('Global=true')))
+  const unit = oneOf(globals, chance, 107) ?? oneOf(startedBy(steps), chance, 107)
   if (unit === undefined) return []
   return [
     { when: { at: 3 * callTimeoutMs + below(4 * callTimeoutMs, chance, 108) }, do: 'garble-state', unit, state: '' },

@@ -1,7 +1,7 @@
 // Late changes (late-changes-arbitrary.ts) to schedules in which machines update themselves.
 
 import { reboots } from '../actions/ask-reboot.ts'
-import { updatersOf } from '../machine/topology.ts'
+import { membersOf, updatersOf } from '../machine/topology.ts'
 import { below, oneOf } from './chance.ts'
 import { notApplicable } from './kinds.ts'
 import type { Schedule, Step } from './schedule.ts'
@@ -20,6 +20,17 @@ export function powerFailsAgain({ topology, tuning }: Schedule, chance: number):
     when: { at: from + index * eachMs },
     ...{ do: 'power-cut', machine, forMs },
   }))
+}
+
+/** A machine cannot reach the store for all the time in which its release has to prove healthy, which is no fault of that release. */
+export function cutOffOnTrial(
+  { topology, tuning: { callTimeoutMs, updates } }: Schedule,
+  chance: number,
+): readonly Step[] {
+  const machine = oneOf(updatersOf(topology), chance, 124)
+  if (machine === undefined || updates === undefined || membersOf(topology).length === 0) return []
+  const forMs = updates.healthWithinMs + callTimeoutMs
+  return [{ when: { on: 'boot.slot', machine, plusMs: 0 }, do: 'cut', machine, direction: 'both', forMs }]
 }
 
 /** A rollout is to stop if its first update fails. One machine, which is seldom the first, loses its power in its trial boot. */

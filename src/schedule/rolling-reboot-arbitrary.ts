@@ -3,7 +3,7 @@
 // wrong in it is aimed at the first replica's way back: at the machine that reboots, or at the one that takes over.
 
 import { reboots } from '../actions/ask-reboot.ts'
-import { replica } from '../actions/units-arbitrary.ts'
+import { globalReplica, replica } from '../actions/units-arbitrary.ts'
 import { delayOf } from '../faults/slowed.ts'
 import { answersWithinMs } from '../machine/fleet.ts'
 import { firstFleetOf, hasUpdates, membersOf, type Topology } from '../machine/topology.ts'
@@ -35,10 +35,17 @@ export function asRollingReboot(schedule: Schedule): Schedule | undefined {
   // a boot is good in spite of a replica that is silent for longer
   const slowMs = Math.min(rebootMs + next(rebootMs), Math.floor(0.8 * answersWithinMs(tuning)))
   const slowly = next(3) === 0 ? 'to start' : 'to answer'
-  const starts = Array.from({ length: replicas }, (_, index): Step => {
-    const { name: unit, text: file } = replica(index + 1, slowly, slowMs)
-    return { when: { at: 0 }, do: 'start-unit', machine: first, unit, file }
-  })
+  const units =
+    below(5, chance, 122) === 0
+      ? [globalReplica(slowMs)]
+      : Array.from({ length: replicas }, (_, index) => replica(index + 1, slowly, slowMs))
+  const starts = units.map(({ name: unit, text: file }): Step => ({
+    when: { at: 0 },
+    do: 'start-unit',
+    machine: first,
+    unit,
+    file,
+  }))
   const asks = machines.map((machine): Step => {
     const at = slowMs + (machine === first ? 2 : 3) * callTimeoutMs
     return { when: { at }, do: 'ask-reboot', machine }

@@ -11,7 +11,7 @@ import type { Schedule, Step, When } from './schedule.ts'
 
 /**
  * A machine is put into a zone, gets a second key, and is put into another zone or into none. Every second time another machine is
- * asked for that, and mostly the one that it is about is off for a part of it.
+ * asked for that, and mostly the one that it is about is off for a part of it. Else the first write may be made only after the last.
  */
 export function relabelled({ topology, tuning: { callTimeoutMs } }: Schedule, chance: number): readonly Step[] {
   const [machine, through] = inTurn(firstFleetOf(topology), chance, 81)
@@ -28,6 +28,10 @@ export function relabelled({ topology, tuning: { callTimeoutMs } }: Schedule, ch
     when: { at: from + 2 * index * callTimeoutMs },
     ...{ do: 'set-metadata', machine, ...(isFromAfar && { through }), ...change },
   }))
+  if (!isFromAfar && below(2, chance, 119) === 0) {
+    const late = { calls: 'writes', applied: true, lateMs: 5 * callTimeoutMs, count: 1, forMs: callTimeoutMs } as const
+    return [{ when: { at: from }, do: 'lose-answer', machine, ...late }, ...steps]
+  }
   if (!isFromAfar || below(4, chance, 112) === 0) return steps
   const [at, forMs] = [from + below(4 * callTimeoutMs, chance, 113), 1 + below(8 * callTimeoutMs, chance, 114)]
   return [...steps, { when: { at }, do: 'power-cut', machine, forMs }]
