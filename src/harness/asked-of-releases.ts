@@ -95,6 +95,8 @@ export function askedOfReleases(step: Step, steps: readonly Step[]): AskedOfRele
       return {
         about: Object.keys(policy).map((field) => SUBJECT.policy(field, track)),
         isDone: (catalogue) => isInForce(policy, groupAsked(catalogue, track)?.policy),
+        isDoneAtFirst: (catalogue) =>
+          policy.updatesEnabled !== true || groupAsked(catalogue, track)?.policy.updatesEnabled === true,
         // office hours may lack their time zone, and not every update server can require signatures
         isInOrder: (catalogue) =>
           groupAsked(catalogue, track) !== undefined &&

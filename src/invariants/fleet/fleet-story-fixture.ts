@@ -94,6 +94,12 @@ export class FleetStory extends LockStory {
     return this
   }
 
+  /** The engine that leads gives that up. */
+  yields(): this {
+    this.txn([LEADER_KEY, undefined])
+    return this
+  }
+
   metadata(machine: MachineId, key: string, value: string): this {
     this.txn([metadataKey(this.idOf(machine), key), value])
     return this

@@ -28,7 +28,13 @@ export const leavesInOrder: Invariant = {
     each(departures(view), ({ reboot: { machine, started }, id, off }) => {
       const registry = registryAsOf(view, off.at + CLOCK_SLACK_MS)
       const [claimed] = [...(registry?.claims ?? [])].find(([, holder]) => holder === id) ?? []
-      const left = registry?.machines.has(id) ? 'it was in the registry' : claimed && `it held the claim of ${claimed}`
+      const left = registry?.machines.has(id)
+        ? 'it was in the registry'
+        : claimed
+          ? `it held the claim of ${claimed}`
+          : registry?.leader?.machine === id
+            ? 'its engine had the lead'
+            : undefined
       if (left === undefined) return undefined
       return {
         says: `${machine} was off at ${clock(off.at)}, and ${left} still.`,

@@ -88,16 +88,15 @@ function notTriedAgain(view: View, { kind, machine, at, id }: Loss): Violation |
   return { says, at, events: [id] }
 }
 
-/** A daemon that was started after a unit may not know that it is a global one. */
+/** Also by a daemon that was started after it: the file on the machine says what it is. */
 function globalKilled(view: View, loss: Loss): Violation | undefined {
-  if (loss.kind !== 'fleet.fenced') return undefined
-  const { machine, units, at, id, source } = loss
-  const startedAt =
-    eventsOf(view, 'fleet.started').findLast((event) => event.source === source && event.at <= at)?.at ?? 0
-  const copy = units
+  const { machine, at, id } = loss
+  const killed = loss.kind === 'fleet.fenced' ? loss.units : loss.kind === 'unit.state' ? [loss.unit] : []
+  const copy = killed
     .flatMap((unit) => [...copiesOn(view, unit, machine).around(at)])
-    .find(({ unit, up }) => up.at > startedAt && unitOf(view, unit, up.hash)?.requirements.global)
+    .find(({ unit, up }) => unitOf(view, unit, up.hash)?.requirements.global)
   if (copy === undefined) return undefined
-  const says = `${machine} killed ${copy.unit} at ${clock(at)} since it had lost its session, though that is a global unit.`
+  const why = loss.kind === 'fleet.fenced' ? 'since it had lost its session' : 'as a fence does'
+  const says = `${machine} killed ${copy.unit} at ${clock(at)} ${why}, though that is a global unit.`
   return { says, at, events: [copy.up.id, id] }
 }

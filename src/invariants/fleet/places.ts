@@ -1,16 +1,35 @@
 // Which machines have a place for a unit, where that is plain. The engine has code for the same, which judges do not call.
 
+import { parseKey } from '../../fleet/registry/parse-key.ts'
 import type { Job, Snapshot } from '../../fleet/snapshot.ts'
 import type { Unit } from '../../fleet/unit.ts'
 import { nameInfo } from '../../fleet/unit-file/names.ts'
 import type { MachineId } from '../../history/event.ts'
 import { areInConflict, hasItsMetadata, isItsMachine, mayBeNamed } from '../rules/units.ts'
 
-/** Without a leader, or beside records that cannot be read, nobody owes a unit its place. */
-export const canBeTold = ({ leader, unreadable }: Snapshot): boolean => leader !== undefined && unreadable.length === 0
+/** Without a leader, or beside records that cannot be read and may matter, nobody owes a unit its place. */
+export const canBeTold = (registry: Snapshot): boolean => registry.leader !== undefined && hasOnlyStrays(registry)
 
-const isAllRead = ({ jobs, unreadable }: Snapshot): boolean =>
-  unreadable.length === 0 && [...jobs.values()].every(({ unit }) => unit !== undefined)
+const isAllRead = (registry: Snapshot): boolean =>
+  hasOnlyStrays(registry) &&
+  [...registry.jobs.values()].every((job) => job.unit !== undefined || isStray(registry, job))
+
+/** What cannot be read has nothing to do with any unit: one bad record must not hold up the others. */
+const hasOnlyStrays = (registry: Snapshot): boolean =>
+  registry.unreadable.every(({ key }) => {
+    const subject = parseKey(key)
+    if (subject?.kind === 'job') return isStray(registry, registry.jobs.get(subject.name))
+    return subject?.kind === 'presence' && [...registry.jobs.values()].every(({ target }) => target !== subject.machine)
+  })
+
+/** A unit without a file that is on no machine, and that no other one speaks of. */
+function isStray({ jobs }: Snapshot, job: Job | undefined): boolean {
+  if (job === undefined || job.unit !== undefined || job.target !== undefined) return false
+  return [...jobs.values()].every(({ unit }) => {
+    const { conflicts = [], replaces = [], peers = [] } = unit?.requirements ?? {}
+    return !peers.includes(job.name) && !mayBeNamed(job.name, [...conflicts, ...replaces])
+  })
+}
 
 /** No unit may be about to make way for its replacer: each replacer is where it stays, and apart from all that it names. */
 export function isNoneBeingReplaced(registry: Snapshot): boolean {

@@ -32,7 +32,7 @@ test.each<[string, FleetStory, string]>([
 
 test.each<[string, FleetStory]>([
   ['lies there', placed().load(DB, 'm1')],
-  ['is not wanted', placed(PLAIN, 'inactive')],
+  ['is not wanted', placed(PLAIN, 'inactive').displace(DB, 'm1')],
   ['has no machine', new FleetStory().create(DB)],
   ['is on every machine', everywhere().runGlobal(DB, 'm2')],
   ['may not be on that machine', placed(service('MachineID=m0'))],

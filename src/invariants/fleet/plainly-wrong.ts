@@ -4,7 +4,7 @@
 import { tiesOf } from '../../fleet/manager/read/ties.ts'
 import type { Job, Snapshot } from '../../fleet/snapshot.ts'
 import type { EventOf, MachineId } from '../../history/event.ts'
-import { failedOn, offOf, placeOf, statesAt, statesOn, upsOn } from './by-subject.ts'
+import { failedOn, fencedOf, offOf, placeOf, statesAt, statesOn, upsOn } from './by-subject.ts'
 import { fleetAtEnd } from './fleet-at-end.ts'
 import type { FleetState } from './fleet-state.ts'
 import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
@@ -12,14 +12,18 @@ import { cameToRest, type Settling } from '../history/settling.ts'
 import type { View } from '../history/view.ts'
 import { canBeTold, isToHavePlace, surelyHasPlaceFor } from './places.ts'
 import { hasItsMetadata, isReplacedBy } from '../rules/units.ts'
-import { heardSince, registryDuring, sharesId, unitOf } from './registry-history.ts'
+import { everyUnitOf, heardSince, registryDuring, sharesId, unitOf } from './registry-history.ts'
 import { wantedOn } from './wanted-on.ts'
 
 /** As half a sentence; undefined: nothing, or the cluster has not come to rest. */
 export function plainlyWrong(view: View, { settle, judged }: Settling): string | undefined {
   const registry = cameToRest(view, settle) ? registryDuring(view, judged.at, judged.at).at(-1) : undefined
   if (registry === undefined || !canBeTold(registry)) return undefined
-  return misplaced(view, registry, fleetAtEnd(view)) ?? heldBack(view, registry, judged.at)
+  return (
+    misplaced(view, registry, fleetAtEnd(view)) ??
+    heldBack(view, registry, judged.at) ??
+    notAsAsked(view, registry, judged.at)
+  )
 }
 
 type Shown = Pick<FleetState, 'shows'>
@@ -27,7 +31,17 @@ type Shown = Pick<FleetState, 'shows'>
 /** Of a fleet that is at rest with this registry. */
 export function misplaced(view: View, registry: Snapshot, shown: Shown): string | undefined {
   if (!canBeTold(registry)) return undefined
-  return stranded(view, registry, shown) ?? replaced(registry) ?? missing(view, registry, shown)
+  return leftBehind(registry) ?? stranded(view, registry, shown) ?? replaced(registry) ?? missing(view, registry, shown)
+}
+
+/** An engine takes a unit from a machine that is gone, and from any once it is unloaded. */
+function leftBehind({ jobs, machines }: Snapshot): string | undefined {
+  for (const { name, unit, target, targetState } of jobs.values()) {
+    if (target === undefined || unit === undefined || targetState === undefined) continue
+    if (!machines.has(target)) return `${name} is scheduled to ${target}, which is gone`
+    if (targetState === 'inactive') return `${name} is unloaded, and still scheduled to ${target}`
+  }
+  return undefined
 }
 
 /** What a unit requires has to hold for as long as it stays, and not only when it comes. */
@@ -68,6 +82,37 @@ export function heldBack(view: View, registry: Snapshot, at: number): string | u
   }
   return undefined
 }
+
+/** A service runs that is only to be loaded and that no other unit starts; or what the fence stopped without a process stays so. */
+function notAsAsked(view: View, registry: Snapshot, at: number): string | undefined {
+  for (const job of registry.jobs.values()) {
+    if (!isToHavePlace(job)) continue
+    const { name, unit, targetState } = job
+    for (const machine of placesOf(job, registry).filter((id) => !sharesId(view, id))) {
+      const [before, last] = [...statesOn(view, placeOf({ unit: name, machine })).between(0, at)].slice(-2)
+      if (last?.hash !== unit.hash || offOf(view, machine).hasBetween(last.at, at)) continue
+      if (targetState === 'loaded' && last.active === 'active' && !isStartedByAny(view, name)) {
+        return `${name} runs on ${machine}, and is only to be loaded`
+      }
+      if (
+        targetState !== 'launched' ||
+        name.endsWith('.service') ||
+        before?.active !== 'active' ||
+        last.active !== 'inactive'
+      )
+        continue
+      const isServed = tiesOf(unit).starts.every((other) => registry.jobs.get(other)?.target === machine)
+      const wasFenced = fencedOf(view, machine).hasBetween(last.at - CLOCK_SLACK_MS, last.at + CLOCK_SLACK_MS)
+      if (isServed && wasFenced && unit.options.every(({ section }) => section !== 'Unit')) {
+        return `${name} was stopped when ${machine} gave its units up, and not started again`
+      }
+    }
+  }
+  return undefined
+}
+
+const isStartedByAny = (view: View, name: string): boolean =>
+  everyUnitOf(view).some((other) => tiesOf(other).starts.includes(name))
 
 /**
  * One that is to run there needed it, from before it failed until then. A unit that its machine stops, by what the registry said a

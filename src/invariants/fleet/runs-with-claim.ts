@@ -1,13 +1,17 @@
 import type { MachineId } from '../../history/event.ts'
 import { type Copy, copiesOf, endOf } from './copies.ts'
 import { type EndedSession, endedSessionsIn, mayBeEarly } from './ended-sessions.ts'
-import { each, type Invariant } from '../invariant.ts'
+import { placeOf, statesOn } from './by-subject.ts'
+import { goesDown } from './going-down.ts'
+import { isStarved } from '../history/calm.ts'
+import { toldBy } from '../history/told-by.ts'
+import { both, type Counted, each, held, type Invariant, violated } from '../invariant.ts'
 import { clock } from '../history/clock.ts'
 import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
 import { eventsOf } from '../history/kinds.ts'
 import { memoised } from '../history/memo.ts'
 import { fleetIdOf, registryOf, unitOf } from './registry-history.ts'
-import { movesFrom } from '../history/stood-still.ts'
+import { movesFrom, stoodStill } from '../history/stood-still.ts'
 import { Timeline } from '../history/timeline.ts'
 import type { View } from '../history/view.ts'
 import type { Violation } from '../verdict.ts'
@@ -21,16 +25,37 @@ export const runsWithClaim: Invariant = {
   promise: 'A machine runs a unit only while it has the claim to it, and has stopped it before its session runs out.',
   nature: 'safety',
   cases: 'start',
-  judge: (view) =>
-    each(claimableIn(view), ({ copy, id }) => {
-      const { machine, unit, up } = copy
-      const without = firstWithout(view, copy, id)
-      if (without === undefined) return outlastsSession(view, copy, id)
-      const { holder, event } = without
-      const why = holder === undefined ? 'nobody had the claim to it' : `${holder} had the claim to it`
-      const at = Math.max(up.at, without.at)
-      return { says: `${machine} ran ${unit} at ${clock(at)}, when ${why}.`, at, events: [up.id, ...event] }
-    }),
+  judge: (view) => both(processesClaimed(view), () => keptWhileActive(view)),
+}
+
+const processesClaimed = (view: View): Counted =>
+  each(claimableIn(view), ({ copy, id }) => {
+    const { machine, unit, up } = copy
+    const without = firstWithout(view, copy, id)
+    if (without === undefined) return outlastsSession(view, copy, id)
+    const { holder, event } = without
+    const why = holder === undefined ? 'nobody had the claim to it' : `${holder} had the claim to it`
+    const at = Math.max(up.at, without.at)
+    return { says: `${machine} ran ${unit} at ${clock(at)}, when ${why}.`, at, events: [up.id, ...event] }
+  })
+
+/** A unit may be at work without a main process, as one that takes an address at its start and gives it up at its stop. */
+function keptWhileActive(view: View): Counted {
+  for (const unclaimed of eventsOf(view, 'unit.unclaimed')) {
+    const { unit, machine, source, at, id } = unclaimed
+    const states = statesOn(view, placeOf(unclaimed))
+    const [shown, next] = [states.lastUntil(at), states.firstAfter(at)]
+    if (shown?.source !== source || next?.source !== source || next.at <= at + view.tuning.callTimeoutMs / 10) continue
+    if ((shown.active !== 'active' && shown.active !== 'deactivating') || goesDown(view, unclaimed)) continue
+    // what a daemon before this one showed may be out of date
+    const isNew = eventsOf(view, 'fleet.started').some(
+      (each) => each.source === source && shown.at <= each.at && each.at <= next.at,
+    )
+    if (isNew || stoodStill(view, toldBy(unclaimed), at, next.at) || isStarved(view, at, next.at)) continue
+    const says = `${machine} gave the claim to ${unit} back at ${clock(at)}, while that was ${shown.active} there.`
+    return violated({ says, at, events: [shown.id, id] })
+  }
+  return held(0)
 }
 
 interface Claimable {
@@ -67,7 +92,7 @@ function firstWithout(view: View, copy: Copy, id: MachineId): Held | undefined {
   const atFirst = history?.lastUntil(from) ?? NEVER_HELD
   const later = history ? [...history.between(from, until)] : []
   return [atFirst, ...later].find(
-    (held) => held.holder !== id && movesFrom(view, [machine], Math.max(from, held.at)) < until,
+    ({ holder, at }) => holder !== id && movesFrom(view, [machine], Math.max(from, at)) < until,
   )
 }
 
@@ -97,7 +122,7 @@ const holdersOf = memoised((view): ReadonlyMap<string, Timeline<Held>> => {
     writes.filter(({ part }) => part === 'job-state'),
     ({ name }) => name,
   )
-  const held = [...claims].map(([name, changes]): [string, Timeline<Held>] => [
+  const timelines = [...claims].map(([name, changes]): [string, Timeline<Held>] => [
     name,
     new Timeline(
       changes.map(({ event }): Held => {
@@ -107,5 +132,5 @@ const holdersOf = memoised((view): ReadonlyMap<string, Timeline<Held>> => {
       ({ at }) => at,
     ),
   ])
-  return new Map(held)
+  return new Map(timelines)
 })

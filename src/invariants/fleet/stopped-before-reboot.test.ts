@@ -36,7 +36,7 @@ describe('a unit that is killed for a reboot', () => {
   }
   const asked = (story: FleetStory) => story.shows(DB, 'm0', 'deactivating', 'stop-sigterm')
   const killed = (story: FleetStory, ms: number) =>
-    story.wait(ms).down(DB, 'm0', 'killed by SIGKILL').expire('m0', DB).off('m0')
+    story.wait(ms).down(DB, 'm0', 'killed by SIGKILL').yields().expire('m0', DB).off('m0')
 
   test.each<[string, FleetStory, RegExp]>([
     ['before its time', killed(asked(goingDown()), 2_000), /for its reboot, though it had until 01:10\.\d to stop\.$/],

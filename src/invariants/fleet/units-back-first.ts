@@ -145,17 +145,11 @@ function withoutMachine(view: View, { up, id, during }: Absence): string | undef
 }
 
 function notServing(view: View, { up, id, from, until, during }: Absence): string | undefined {
-  const to = during.at(-1)?.claims.get(up.unit)
+  const to = during.at(-1)?.jobs.get(up.unit)?.target
   if (to === undefined || sharesId(view, to)) return undefined
   const isToRunThere = during.every((registry) => {
     const unit = toRunOn(to, registry.jobs.get(up.unit))
-    const isClaimed = to === id || registry.claims.get(up.unit) === to
-    return (
-      isClaimed &&
-      unit?.hash === up.hash &&
-      hasAllOn(view, to, unit, registry.jobs) &&
-      !startsUnreadable(unit, registry.jobs)
-    )
+    return unit?.hash === up.hash && hasAllOn(view, to, unit, registry.jobs) && !startsUnreadable(unit, registry.jobs)
   })
   if (!isToRunThere) return undefined
   const place = { unit: up.unit, machine: to }

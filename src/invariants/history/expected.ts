@@ -12,6 +12,8 @@ export interface AskedOfReleases {
   readonly about: readonly string[]
   /** Whether the catalogue is as was asked. */
   readonly isDone: (catalogue: Catalogue) => boolean
+  /** What more it has to be for a moment, though it need not stay so. Absent: nothing. */
+  readonly isDoneAtFirst?: (catalogue: Catalogue) => boolean
   /** Whether there is nothing in the catalogue for which any server may refuse it. */
   readonly isInOrder: (catalogue: Catalogue) => boolean
   /** The same for a server that keeps our catalogue, which owes more. Absent: it does not. */

@@ -163,7 +163,7 @@ describe('rollout-logged', () => {
     breaks(
       unlogged(granted(), 'update-granted'),
       'rollout-logged',
-      /^The log of alpha has no 'update-granted' for m0 at .* \(revision \d+\)\.$/,
+      /^The log of alpha has no 'update-granted' of 2\.0\.0 for m0 at .* \(revision \d+\)\.$/,
     )
     breaks(unlogged(offered().update('m0', '2.0.0'), 'succeeded'), 'rollout-logged', /has no 'update-succeeded' for m0/)
     breaks(unlogged(granted().failed('m0'), 'failed'), 'rollout-logged', /has no 'update-failed' for m0/)

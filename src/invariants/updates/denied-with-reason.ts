@@ -1,16 +1,20 @@
 import type { Event, EventOf } from '../../history/event.ts'
 import { startOf } from '../../machine/window.ts'
-import type { Catalogue } from '../../updates/rollout/catalogue.ts'
+import { APP_STATUS } from '../../updates/omaha/codes.ts'
+import type { Catalogue, Group } from '../../updates/rollout/catalogue.ts'
 import type { Instance } from '../../updates/rollout/instance.ts'
-import type { Policy } from '../../updates/rollout/policy.ts'
+import { type Policy, UNLIMITED } from '../../updates/rollout/policy.ts'
 import { clock } from '../history/clock.ts'
 import { eventsAmong, hasSlots } from '../history/kinds.ts'
 import { stoodStill } from '../history/stood-still.ts'
 import type { View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
-import { FRESH, groupOf } from '../rules/catalogue.ts'
+import { channelOf, FRESH, groupOf } from '../rules/catalogue.ts'
+import { isAtOffice } from '../rules/hours.ts'
 import { instancesOf } from './instances.ts'
-import { cataloguesOf } from './releases.ts'
+import { nextOf } from './release-due.ts'
+import { cataloguesOf, newer } from './releases.ts'
+import { limitOf } from './tries.ts'
 
 interface Denial {
   readonly checked: EventOf<'update.checked'>
@@ -44,7 +48,9 @@ export const deniedWithReason: Invariant = {
 class Standing {
   readonly instances = new Map<string, Instance>()
   changedAt = -Infinity
-  /** By reason, for as long as nothing changes. */
+  /** When the status of each machine changed last, Unix time in milliseconds. */
+  readonly movedAt = new Map<string, number>()
+  /** By reason and limit, for as long as nothing changes. */
   readonly heldUntil = new Map<string, number>()
 
   changed(at: number): void {
@@ -72,14 +78,18 @@ function* denialsOf(view: View): Generator<Denial> {
   let offeredAt = -Infinity
   for (const event of eventsAmong(view, 'store.put', 'store.deleted', 'update.checked')) {
     if (event.kind === 'update.checked') {
-      const { track, result, why = '', at } = event
-      const [standing, policy] = [standingOf(track), catalogue && groupOf(catalogue, track)?.policy]
+      const { track, result, at } = event
+      const [standing, group] = [standingOf(track), catalogue && groupOf(catalogue, track)]
       const settled = at - 2 * view.tuning.callTimeoutMs
-      if (result !== 'denied' || !policy || Math.max(offeredAt, standing.changedAt) > settled) continue
-      const heldUntil = standing.heldUntil.get(why) ?? untilWhen(why, policy, [...standing.instances.values()])
-      if (heldUntil === undefined) continue
-      standing.heldUntil.set(why, heldUntil)
-      yield { checked: event, heldUntil: heldUntil - startsAt }
+      if (result !== 'denied' || !catalogue || !group || Math.max(offeredAt, standing.changedAt) > settled) continue
+      const heldUntil = reasonHeldUntil(event, {
+        catalogue,
+        group,
+        standing,
+        from: startsAt + settled,
+        until: startsAt + at,
+      })
+      if (heldUntil !== undefined) yield { checked: event, heldUntil: heldUntil - startsAt }
     } else if (catalogues.has(event)) {
       catalogue = catalogues.get(event)
       offeredAt = event.at
@@ -87,6 +97,8 @@ function* denialsOf(view: View): Generator<Denial> {
     } else {
       const { instance, previous } = instances.get(event) ?? {}
       for (const one of [previous, instance]) if (one) note(standingOf(one.track), one, one === instance, event.at)
+      if (instance && instance.status !== previous?.status)
+        standingOf(instance.track).movedAt.set(instance.machine, startsAt + event.at)
     }
   }
 }
@@ -99,14 +111,48 @@ function note(standing: Standing, instance: Instance, isThere: boolean, at: numb
   if (before?.grantedAt !== grantedAt || before?.updateInProgress !== updateInProgress) standing.changed(at)
 }
 
-/** Until when this reason holds if nothing changes, Unix time in milliseconds; undefined: it is not about the policy. */
-function untilWhen(why: string, policy: Policy, instances: readonly Instance[]): number | undefined {
-  // In safe mode the limit is 1 until one machine has tried the release.
-  const max = policy.safeMode ? 1 : policy.maxUpdatesPerPeriod
+/** What the server went by, at some time between two instants of Unix time. */
+interface Ground {
+  readonly catalogue: Catalogue
+  readonly group: Group
+  readonly standing: Standing
+  readonly from: number
+  readonly until: number
+}
+
+/** Unix time in milliseconds; undefined: the denial is not judged here. */
+function reasonHeldUntil({ machine, why = '' }: EventOf<'update.checked'>, ground: Ground): number | undefined {
+  const { catalogue, group, standing, from, until } = ground
+  const { policy } = group
+  if (why === APP_STATUS.updateInProgress) return isToBeReplaced(machine, ground) ? -Infinity : undefined
+  if (why === 'error-updatesDisabled') {
+    const isShut = policy.officeHours && [from, until].some((at) => !isAtOffice(policy.timeZone, at))
+    return !policy.updatesEnabled || isShut ? Infinity : -Infinity
+  }
+  const max = limitOf(catalogue, group, standing.instances.values(), until)
+  const key = `${why} ${max}`
+  const heldUntil = standing.heldUntil.get(key) ?? untilWhen(why, policy, max, [...standing.instances.values()])
+  if (heldUntil !== undefined) standing.heldUntil.set(key, heldUntil)
+  return heldUntil
+}
+
+/**
+ * It only waits for its reboot, a newer release is out, and no policy holds anybody back. The one that it has may be what the newer
+ * one mends. Source: flatcar #565.
+ */
+function isToBeReplaced(machine: string, { catalogue, group, standing, from }: Ground): boolean {
+  const { updatesEnabled, safeMode, officeHours, maxUpdatesPerPeriod } = group.policy
+  if (!updatesEnabled || safeMode || officeHours || maxUpdatesPerPeriod < UNLIMITED) return false
+  const [instance, target] = [standing.instances.get(machine), channelOf(catalogue, group.channel)?.version]
+  if (instance?.status !== 'Installed' || !target || (standing.movedAt.get(machine) ?? Infinity) > from) return false
+  const next = nextOf({ catalogue, group, target }, instance.version)
+  return next !== undefined && next !== instance.fellBackFrom && newer(next, instance.lastUpdateVersion ?? next)
+}
+
+/** Until when a limit holds if nothing changes; undefined: this reason is none. */
+function untilWhen(why: string, policy: Policy, max: number, instances: readonly Instance[]): number | undefined {
   const open = instances.filter(({ updateInProgress }) => updateInProgress)
   switch (why) {
-    case 'error-updatesDisabled':
-      return !policy.updatesEnabled || policy.officeHours ? Infinity : -Infinity
     case 'error-maxUpdatesPerPeriodLimitReached':
       return nthLast(max, instances, policy.periodMs)
     case 'error-maxConcurrentUpdatesLimitReached':

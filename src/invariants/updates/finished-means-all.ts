@@ -1,9 +1,11 @@
 import type { EventOf } from '../../history/event.ts'
+import type { Instance } from '../../updates/rollout/instance.ts'
 import { clock } from '../history/clock.ts'
 import { eventsOf } from '../history/kinds.ts'
 import type { View } from '../history/view.ts'
-import { each, type Invariant } from '../invariant.ts'
+import { both, type Counted, each, held, type Invariant, violated } from '../invariant.ts'
 import { type InstanceVersion, instancesOf } from './instances.ts'
+import { entriesAt } from './log-entries.ts'
 
 /** Source: eclipse-hawkbit/hawkbit #735 (a rollout was done as soon as it was made, while its one device was off). */
 export const finishedMeansAll: Invariant = {
@@ -11,18 +13,51 @@ export const finishedMeansAll: Invariant = {
   promise: 'A rollout is called finished only once every machine of its group runs the release.',
   nature: 'safety',
   cases: 'finished rollout',
-  judge: (view) =>
-    each(eventsOf(view, 'rollout.finished'), (finished) => {
-      const { track, version, at, id } = finished
-      const behind = behindAt(view, finished)
-      if (behind?.instance === undefined) return undefined
-      const { machine, version: runs } = behind.instance
-      return {
-        says: `The rollout of ${version} to ${track} was called finished at ${clock(at)}, and ${machine} ran ${runs}.`,
-        at,
-        events: [behind.event.id, id],
-      }
-    }),
+  judge: (view) => both(notTooSoon(view), () => calledFinished(view)),
+}
+
+const notTooSoon = (view: View): Counted =>
+  each(eventsOf(view, 'rollout.finished'), (finished) => {
+    const { track, version, at, id } = finished
+    const behind = behindAt(view, finished)
+    if (behind?.instance === undefined) return undefined
+    const { machine, version: runs } = behind.instance
+    return {
+      says: `The rollout of ${version} to ${track} was called finished at ${clock(at)}, and ${machine} ran ${runs}.`,
+      at,
+      events: [behind.event.id, id],
+    }
+  })
+
+/** The other half: whoever waits for the end of a rollout is told of it, together with the last success. */
+function calledFinished(view: View): Counted {
+  const tracks = new Map<string, Map<string, Instance>>()
+  for (const [revision, written] of Map.groupBy(instancesOf(view), (known) => known.revision)) {
+    for (const { event, instance, previous } of written) {
+      const track = (instance ?? previous)?.track ?? ''
+      const known = tracks.get(track) ?? new Map<string, Instance>()
+      tracks.set(track, known)
+      if (instance) known.set(event.key, instance)
+      else known.delete(event.key)
+    }
+    const [last, ...others] = written
+    if (!last?.instance || others.length > 0) continue
+    const { track, version } = last.instance
+    const hasIt = (one: Instance) =>
+      !one.updateInProgress && one.version === version && one.lastUpdateVersion === version
+    const logged = entriesAt(view, revision).map(({ kind }) => kind)
+    if (!logged.includes('update-succeeded') || logged.includes('rollout-finished')) continue
+    if (!isSuccess(last, track, version) || !holdsOfAll(tracks.get(track)?.values() ?? [], hasIt)) continue
+    const says = `Every machine of ${track} had updated to ${version} at ${clock(last.event.at)}, and the rollout was not called finished.`
+    return violated({ says, at: last.event.at, events: [last.event.id] })
+  }
+  return held(0)
+}
+
+/** Without a copy of them: a large group is looked at with each success. */
+function holdsOfAll(instances: Iterable<Instance>, isSo: (one: Instance) => boolean): boolean {
+  for (const one of instances) if (!isSo(one)) return false
+  return true
 }
 
 const DAY_MS = 24 * 60 * 60_000

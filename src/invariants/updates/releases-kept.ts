@@ -1,7 +1,7 @@
 import type { EventOf } from '../../history/event.ts'
 import type { Catalogue } from '../../updates/rollout/catalogue.ts'
 import { clock } from '../history/clock.ts'
-import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
+import { CLOCK_SLACK_MS, heardBy } from '../history/clock-slack.ts'
 import type { View } from '../history/view.ts'
 import { both, type Counted, each, held, type Invariant, violated } from '../invariant.ts'
 import { channelOf, groupOf, mayOffer, packageOf } from '../rules/catalogue.ts'
@@ -27,13 +27,20 @@ export const releasesKept: Invariant = {
   nature: 'safety',
   cases: 'request',
   judge: (view) =>
-    [refusedLeft, othersLeft, nothingUnasked].reduce((before, part) => both(before, () => part(view)), asAsked(view)),
+    [refusedLeft, othersLeft, floorsLeft, nothingUnasked].reduce(
+      (before, part) => both(before, () => part(view)),
+      asAsked(view),
+    ),
 }
 
 const asAsked = (view: View): Counted =>
-  each(keptOf(view), ({ request: { asked }, answered, until }) => {
+  each(keptOf(view), ({ request: { asked, applied }, answered, until }) => {
+    const atFirst = inForceDuring(view, Math.max(0, applied.at - CLOCK_SLACK_MS), heardBy(view, answered.at))
+    const wasDone = atFirst.some(
+      ({ catalogue }) => catalogue === undefined || (asked.isDoneAtFirst?.(catalogue) ?? true),
+    )
     const wrong = inForceDuring(view, answered.at + CLOCK_SLACK_MS, until).find(
-      ({ catalogue }) => catalogue !== undefined && !asked.isDone(catalogue),
+      ({ catalogue }) => catalogue !== undefined && !(wasDone && asked.isDone(catalogue)),
     )
     if (wrong === undefined) return undefined
     const { event } = wrong
@@ -86,6 +93,22 @@ function othersLeft(view: View): Counted {
       )
       if (passed === undefined) continue
       const says = `${was} was withdrawn at ${clock(event.at)}, and ${name} offers ${version ?? 'nothing'} since, though ${passed.version} was published there and still is.`
+      return violated({ says, at: event.at, events: [event.id] })
+    }
+  }
+  return held(0)
+}
+
+/** Machines would jump over a floor that is barred from a channel on which it has stood. */
+function floorsLeft(view: View): Counted {
+  for (const { event, before, after } of catalogueWritesOf(view)) {
+    for (const floor of before.packages.filter((release) => release.floor !== undefined)) {
+      const { version } = floor
+      const barred = packageOf(after, version)?.blacklistedChannels?.find(
+        (name) => mayOffer(floor, name) && channelOf(before, name)?.stood.includes(version),
+      )
+      if (barred === undefined) continue
+      const says = `${version} was barred from ${barred} at ${clock(event.at)}, though it is a floor that machines there have to pass.`
       return violated({ says, at: event.at, events: [event.id] })
     }
   }

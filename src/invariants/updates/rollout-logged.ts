@@ -1,10 +1,9 @@
 import type { Instance, Status } from '../../updates/rollout/instance.ts'
-import { ACTIVITY_PREFIX } from '../../updates/server/keys.ts'
 import { clock } from '../history/clock.ts'
-import { memoised } from '../history/memo.ts'
 import type { View } from '../history/view.ts'
-import { each, type Invariant } from '../invariant.ts'
-import { instancesOf, isGrant } from './instances.ts'
+import { both, type Counted, each, held, type Invariant, violated } from '../invariant.ts'
+import { grantsOf, instancesOf, isGrant } from './instances.ts'
+import { entriesAt, entriesOf, type Entry } from './log-entries.ts'
 
 /**
  * Whoever asks why a rollout stands goes by its log. An entry is written together with what it tells of. Source: nebraska,
@@ -15,14 +14,35 @@ export const rolloutLogged: Invariant = {
   promise: 'The log of a rollout tells of each update that was granted, has succeeded or has failed.',
   nature: 'safety',
   cases: 'update step',
-  judge(view) {
-    const logged = entriesOf(view)
-    return each(toldOf(view), ({ version: { event, revision }, instance: { machine, track }, kind }) => {
-      if (logged.has(entry(revision, kind, machine))) return undefined
-      const says = `The log of ${track} has no '${kind}' for ${machine} at ${clock(event.at)} (revision ${revision}).`
-      return { says, at: event.at, events: [event.id] }
-    })
-  },
+  judge: (view) => both(stepsLogged(view), () => nothingMadeUp(view)),
+}
+
+const stepsLogged = (view: View): Counted =>
+  each(toldOf(view), ({ version: { event, revision }, instance: { machine, track, lastUpdateVersion }, kind }) => {
+    const isIts = (entry: Entry): boolean =>
+      entry.kind === kind &&
+      entry.machine === machine &&
+      (kind !== 'update-granted' || (entry.version ?? lastUpdateVersion) === lastUpdateVersion)
+    if (entriesAt(view, revision).some(isIts)) return undefined
+    const of = kind === 'update-granted' ? ` of ${lastUpdateVersion}` : ''
+    const says = `The log of ${track} has no '${kind}'${of} for ${machine} at ${clock(event.at)} (revision ${revision}).`
+    return { says, at: event.at, events: [event.id] }
+  })
+
+/** A machine succeeds only in what it was granted. */
+function nothingMadeUp(view: View): Counted {
+  for (const { kind, machine = '', version, event } of [...entriesOf(view).values()].flat()) {
+    if (kind !== 'update-succeeded' || typeof version !== 'string') continue
+    if (
+      grantsOf(view)
+        .get(machine)
+        ?.some((grant) => grant.version === version)
+    )
+      continue
+    const says = `The log says at ${clock(event.at)} that ${machine} has updated to ${version}, which it was never granted.`
+    return violated({ says, at: event.at, events: [event.id] })
+  }
+  return held(0)
 }
 
 /** What the log calls it when a machine has come to this status. Who is given what it was granted before has no new grant. */
@@ -49,24 +69,3 @@ function* toldOf(view: View) {
 const isNews = (instance: Instance, previous: Instance | undefined): boolean =>
   instance.status !== previous?.status &&
   (instance.status !== 'Complete' || instance.version === instance.lastUpdateVersion)
-
-const entry = (revision: number, kind = '', machine = ''): string => `${revision} ${kind} ${machine}`
-
-const entriesOf = memoised((view: View): ReadonlySet<string> => {
-  const entries = new Set<string>()
-  for (const event of view.writes) {
-    if (event.kind !== 'store.put' || !event.key.startsWith(ACTIVITY_PREFIX)) continue
-    const { kind, machine } = fieldsOf(event.value)
-    entries.add(entry(event.revision, kind, machine))
-  }
-  return entries
-})
-
-/** An entry that nobody can read tells of nothing. */
-function fieldsOf(document: string): { readonly kind?: string; readonly machine?: string } {
-  try {
-    return Object(JSON.parse(document))
-  } catch {
-    return {}
-  }
-}

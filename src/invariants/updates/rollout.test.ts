@@ -208,9 +208,15 @@ describe('stopped-by-policy', () => {
   test('is violated by a server that stops a group whose policy has nothing to stop it for', () =>
     breaks(stopped({}), 'stopped-by-policy', /^The server disabled the updates of alpha at 00:00\.0 \(Too many/))
 
-  test.each([{ safeMode: true }, { disableUpdatesOnFailedRollout: true }])('holds where it has: %j', (policy) =>
-    expect(violatedBy(stopped(policy).judged())).toEqual([]),
-  )
+  test('holds where it has', () =>
+    expect(violatedBy(stopped({ disableUpdatesOnFailedRollout: true }).judged())).toEqual([]))
+
+  test('safe mode is no reason where nobody has run out of time', () =>
+    breaks(
+      stopped({ safeMode: true }),
+      'stopped-by-policy',
+      /fewer machines had run out of time than may update at once/,
+    ))
 
   test('is violated by a stop at a first failure, where another machine has long been done', () => {
     const story = offered().policy({ disableUpdatesOnFailedRollout: true }).grant('m1', '2.0.0').update('m1', '2.0.0')

@@ -1,12 +1,14 @@
 import type { EventOf } from '../../history/event.ts'
+import { startOf } from '../../machine/window.ts'
 import { CATALOGUE_KEY } from '../../updates/server/keys.ts'
 import { each, type Invariant } from '../invariant.ts'
 import { eventsOf } from '../history/kinds.ts'
 import { clock } from '../history/clock.ts'
+import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
 import { groupOf } from '../rules/catalogue.ts'
 import { instancesOf } from './instances.ts'
-import { cataloguesOf } from './releases.ts'
-import { isFailure, othersTried } from './tries.ts'
+import { catalogueAt, cataloguesOf } from './releases.ts'
+import { isFailure, limitOf, othersTried } from './tries.ts'
 import type { View } from '../history/view.ts'
 
 /** Source: coreroller #6 (a group was disabled after failures although its safe mode was off). */
@@ -22,19 +24,41 @@ export const stoppedByPolicy: Invariant = {
         const says = `The server said at ${clock(event.at)} that it had disabled the updates of ${event.track} (${event.why}), and the store has no such stop.`
         return { says, at: event.at, events: [event.id] }
       }
-      if (policy === undefined || policy.safeMode) return undefined
+      if (policy === undefined || (policy.safeMode && ranOutOfTime(view, event, revision))) return undefined
       const stopsAtFirst = policy.disableUpdatesOnFailedRollout
       if (stopsAtFirst && !failedAfterOthers(view, event, revision)) return undefined
       const allows = stopsAtFirst
         ? 'other machines had tried the release before'
         : 'its policy lets a failed rollout go on'
+      const safe = policy.safeMode
+        ? 'fewer machines had run out of time than may update at once'
+        : 'the group is not in safe mode'
       return {
-        says: `The server disabled the updates of ${event.track} at ${clock(event.at)} (${event.why}), though the group is not in safe mode, and ${allows}.`,
+        says: `The server disabled the updates of ${event.track} at ${clock(event.at)} (${event.why}), though ${safe}, and ${allows}.`,
         at: event.at,
         events: [event.id],
       }
     })
   },
+}
+
+/** As many as may update at once, by the records just before the stop or just after. A server that keeps none is believed. */
+function ranOutOfTime(view: View, { track, at }: EventOf<'rollout.stopped'>, revision: number): boolean {
+  const catalogue = catalogueAt(view, revision - 1)
+  const group = catalogue && groupOf(catalogue, track)
+  if (!catalogue || !group) return true
+  const now = startOf(view.startsAt) + at + CLOCK_SLACK_MS
+  return [revision - 1, revision].some((asOf) => {
+    const records = instancesOf(view).filter((known) => known.revision <= asOf)
+    const instances = [...new Map(records.map(({ event, instance }) => [event.key, instance])).values()].flatMap(
+      (instance) => (instance?.track === track ? instance : []),
+    )
+    const late = instances.filter(
+      ({ updateInProgress, grantedAt = -Infinity }) =>
+        updateInProgress && now - grantedAt > group.policy.updateTimeoutMs,
+    )
+    return records.length === 0 || late.length >= limitOf(catalogue, group, instances, now)
+  })
 }
 
 /** Machines failed as the group was stopped, or within a call before, and none of them was the first to try its release. */

@@ -1,6 +1,8 @@
 // What the server's records say of machines that have tried a release.
 
+import type { Catalogue, Group } from '../../updates/rollout/catalogue.ts'
 import type { Instance } from '../../updates/rollout/instance.ts'
+import { channelOf } from '../rules/catalogue.ts'
 
 export const isFailure = (instance: Instance, previous: Instance | undefined): boolean =>
   instance.status === 'Error' &&
@@ -16,4 +18,27 @@ export function othersTried(
     if (other.lastUpdateVersion === lastUpdateVersion && !other.updateInProgress) return true
   }
   return false
+}
+
+/** A server forgets who was not seen for a day, and does not store each check. */
+const SURELY_SEEN_MS = 12 * 60 * 60_000
+
+/**
+ * How many of the group may surely update at once: in safe mode one, until a machine has tried what the channel offers.
+ * @param instances of the group
+ * @param at Unix time in milliseconds
+ */
+export function limitOf(
+  catalogue: Catalogue,
+  { policy, channel }: Group,
+  instances: Iterable<Instance>,
+  at: number,
+): number {
+  if (!policy.safeMode) return policy.maxUpdatesPerPeriod
+  const target = channelOf(catalogue, channel)?.version
+  for (const { lastUpdateVersion, updateInProgress, lastCheckAt } of instances) {
+    if (lastUpdateVersion === target && !updateInProgress && at - lastCheckAt < SURELY_SEEN_MS)
+      return policy.maxUpdatesPerPeriod
+  }
+  return 1
 }

@@ -145,6 +145,9 @@ export class Story {
     this.put(instanceKey(track, machine), encodeInstance(after))
     const kind = LOGGED[after.status]
     if (kind !== undefined) this.#log(track, { kind, machine })
+    const group = [...this.#instances.values()].filter((each) => each.track === track)
+    const isLast = group.every(({ status, version }) => status === 'Complete' && version === after.version)
+    if (isLast) this.#log(track, { kind: 'rollout-finished', machine })
     return this
   }
 
