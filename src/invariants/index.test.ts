@@ -81,7 +81,7 @@ const BEGINS_WITH: Readonly<Record<string, Is>> = {
   'checks-regularly': kind('update.checked', 'update.installed'),
   'broken-off-resumed': kind('update.checked'),
   'failure-heard': kind('update.failed', 'update.refused'),
-  'fallbacks-honest': kind('update.rolled-back', 'boot.unhealthy'),
+  'fallbacks-honest': kind('update.rolled-back', 'machine.off'),
   'failures-honest': written((key) => key.startsWith(INSTANCES_PREFIX)),
   'offers-taken': kind('update.checked'),
   'grant-heard': kind('rollout.granted'),

@@ -123,7 +123,7 @@ export interface UpdateTuning {
   readonly fetchStallMs: number
   /** How often a release may try to prove itself; flatcar-postinst gives it one. */
   readonly bootTries: number
-  /** A release that is not healthy by then, counted from the start of its boot, is reset by the watchdog. */
+  /** A release that is not healthy by then, counted from goodAfterMs on, is reset by the watchdog. */
   readonly healthWithinMs: number
 }
 

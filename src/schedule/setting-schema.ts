@@ -119,9 +119,7 @@ export const tuningSchema = z.strictObject({
       payloadBackoffMs: ms.describe('The unit of the wait after a download that failed; a day in production'),
       fetchStallMs: ms.describe('A download is given up when nothing has come for so long'),
       bootTries: z.int().min(1).max(15).describe('How many boots a new release has to prove itself'),
-      healthWithinMs: ms.describe(
-        'A release that is not healthy by then, counted from the start of its boot, is reset',
-      ),
+      healthWithinMs: ms.describe('A release that is not healthy by then, counted from goodAfterMs on, is reset'),
     })
     .optional()
     .describe('The times of updates, needed where a machine has a channel. Absent: there are none'),

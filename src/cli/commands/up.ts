@@ -5,7 +5,6 @@ import { type Command, Option } from 'commander'
 import { violatedBy } from '../../harness/judge.ts'
 import { Orders } from '../../harness/orders.ts'
 import type { Event } from '../../history/event.ts'
-import { metadataKept } from '../../invariants/fleet/metadata-kept.ts'
 import { semaphoreConsistent } from '../../invariants/locks/semaphore-consistent.ts'
 import { describeEvent } from '../../reporting/event-words.ts'
 import { clock } from '../../reporting/time-words.ts'
@@ -26,9 +25,6 @@ import { settling, UP_PORT, welcome } from './up-words.ts'
 
 const PAST_ORDERS =
   "what locksmithctl or etcdctl has written to the lock cannot be told from a machine's mistake: order it with seatrial play set-max, or unlock"
-
-const PAST_METADATA =
-  "a key that was ordered once and then set through the API cannot be told from a machine's mistake: order it each time with seatrial play set-metadata"
 
 interface UpOptions {
   readonly topology: string
@@ -90,9 +86,7 @@ export async function upCommand(options: UpOptions): Promise<ExitCode> {
       onAddresses: (all) => (addresses = all),
     })
     const code = show(result, written, false)
-    const violated = violatedBy(result.judgement)
-    if (violated.includes(semaphoreConsistent.id)) mind(PAST_ORDERS)
-    if (violated.includes(metadataKept.id)) mind(PAST_METADATA)
+    if (violatedBy(result.judgement).includes(semaphoreConsistent.id)) mind(PAST_ORDERS)
     return code
   } finally {
     line.stop()

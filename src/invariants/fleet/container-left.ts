@@ -51,6 +51,7 @@ export function containerLeftAsRival(view: View): Violation | undefined {
 export function containerLeftInTheEnd(view: View, at: number): Violation | undefined {
   for (const run of containerRunsOf(view)) {
     const { machine, unit, id } = run.up
+    if (run.copy.end === undefined) continue // its unit runs, and is judged as such
     if (seenUntil(view, run) < Infinity || mayRun(registryAsOf(view, at), unit, fleetIdOf(view, machine) ?? machine))
       continue
     return {

@@ -17,6 +17,11 @@ function asked(value: string | null, done: (story: FleetStory) => unknown, outco
 const nothing = () => undefined
 const moved = () => asked('b', (story) => story.metadata('m1', 'zone', 'b'))
 
+function changedTwo(story: FleetStory): FleetStory {
+  story.txn([metadataKey('m1', 'zone'), 'c'], [metadataKey('m1', 'rack'), '1'])
+  return story
+}
+
 function dropped(story: FleetStory): FleetStory {
   story.txn([metadataKey('m1', 'zone'), undefined])
   return story
@@ -42,6 +47,7 @@ test('and by one that nobody has asked for', () =>
 test.each<[string, FleetStory, number]>([
   ['is made', moved(), 1],
   ['takes the key away', asked(null, (story) => story.metadata('m1', 'zone', '')), 1],
+  ['is undone by a request for several keys, which is no step', changedTwo(moved()), 1],
   ['is written once more', moved().metadata('m1', 'zone', 'b'), 1],
   ['comes late, as the operator was told it may', asked('b', nothing, 'unknown').metadata('m1', 'zone', 'b'), 0],
   ['outlasts its machine', moved().expire('m1').wait(5_000).join('m1'), 1],

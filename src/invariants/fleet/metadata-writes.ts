@@ -2,13 +2,14 @@
 
 import { NOT_MADE } from '../../fleet/api/refused.ts'
 import { metadataKey } from '../../fleet/registry/keys.ts'
+import { parseKey } from '../../fleet/registry/parse-key.ts'
 import type { EventOf } from '../../history/event.ts'
 import { appliedOf } from '../history/applied.ts'
 import { clock } from '../history/clock.ts'
 import { CLOCK_SLACK_MS, heardBy } from '../history/clock-slack.ts'
 import type { SetKey } from '../history/expected.ts'
 import { eventsOf } from '../history/kinds.ts'
-import type { View } from '../history/view.ts'
+import type { View, Write } from '../history/view.ts'
 import { type Counted, held, violated } from '../invariant.ts'
 import { fleetIdOf } from './registry-history.ts'
 
@@ -30,8 +31,8 @@ export function writesAskedFor(view: View): Counted {
       const [maker] = fitting
         .filter((each) => open.has(each) && write.at <= madeBy(view, each))
         .toSorted((one, other) => madeBy(view, one) - madeBy(view, other))
-      if (maker) {
-        open.delete(maker)
+      if (maker || isOneOfMany(view, write)) {
+        if (maker) open.delete(maker)
         set = write.value
         continue
       }
@@ -46,6 +47,12 @@ export function writesAskedFor(view: View): Counted {
     }
   }
   return held(0)
+}
+
+/** `seatrial up` hands on a request that changes several keys, of which it can make no step. */
+function isOneOfMany({ writes }: View, { revision }: Write): boolean {
+  const together = writes.filter((write) => write.revision === revision)
+  return together.length > 1 && together.every(({ key }) => parseKey(key)?.kind === 'metadata')
 }
 
 const wordsOf = (value: string | undefined): string => (value ? `"${value}"` : 'none')

@@ -111,8 +111,9 @@ function notAsAsked(view: View, registry: Snapshot, at: number): string | undefi
   return undefined
 }
 
+/** A name with a specifier of the machine, such as %H, may be any. */
 const isStartedByAny = (view: View, name: string): boolean =>
-  everyUnitOf(view).some((other) => tiesOf(other).starts.includes(name))
+  everyUnitOf(view).some((other) => tiesOf(other).starts.some((started) => started === name || started.includes('%')))
 
 /**
  * One that is to run there needed it, from before it failed until then. A unit that its machine stops, by what the registry said a

@@ -46,6 +46,7 @@ function keptWhileActive(view: View): Counted {
     const states = statesOn(view, placeOf(unclaimed))
     const [shown, next] = [states.lastUntil(at), states.firstAfter(at)]
     if (shown?.source !== source || next?.source !== source || next.at <= at + view.tuning.callTimeoutMs / 10) continue
+    if (shown.hash !== unclaimed.hash) continue // the file that lies there now may be a global one
     if ((shown.active !== 'active' && shown.active !== 'deactivating') || goesDown(view, unclaimed)) continue
     // what a daemon before this one showed may be out of date
     const isNew = eventsOf(view, 'fleet.started').some(

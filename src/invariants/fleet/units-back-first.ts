@@ -162,7 +162,7 @@ function notServing(view: View, { up, id, from, until, during }: Absence): strin
 function globalNotBack(view: View, { up, id, from, until, during }: Absence): string | undefined {
   const [unit, place] = [unitOf(view, up.unit, up.hash), { unit: up.unit, machine: id }]
   if (unit?.requirements.global !== true || !isLeftAlone(view, unit) || sharesId(view, id)) return undefined
-  const known = during.slice(during.findIndex(({ machines }) => machines.has(id)))
+  const known = during.filter(({ machines }) => machines.has(id))
   if (known.length === 0 || known.some((registry) => wantedOn(registry, { ...place, hash: up.hash }) !== 'yes'))
     return undefined
   if (!hasComeUp(view, place, offOf(view, id).firstFrom(from)?.at ?? from, until)) return ', had not been started'

@@ -29,9 +29,9 @@ export const rebootsAtOnce: Invariant = {
 
 function needsMet(view: View): Counted {
   const withinMs = patienceMs(view)
-  return each(needsOf(view, withinMs), ({ need, group, from, begunAt }) => {
+  return each(needsOf(view, withinMs), ({ need, group, from, begunAt, isOpening }) => {
     if (begunAt <= from + withinMs) return undefined
-    const opened = from > need.at ? `its window had opened at ${clock(from)}, ` : ''
+    const opened = isOpening ? `its window had opened at ${clock(from)}, ` : ''
     const holders = semaphoresDuring(view, group, from, from + withinMs).at(-1)?.holders ?? []
     const free = holders.length === 0 ? 'the lock was free' : 'a slot was free'
     const lock = holders.includes(need.machine) ? 'it held a slot' : free
@@ -52,6 +52,8 @@ interface Chance {
   readonly group: string
   /** Since when it may reboot. */
   readonly from: number
+  /** That is when its window opened. */
+  readonly isOpening?: boolean
   readonly begunAt: number
 }
 
@@ -82,11 +84,34 @@ function* needsOf(view: View, withinMs: number): Generator<Chance> {
       begun?.kind === 'machine.off'
     )
       continue
+    const late = waits ? undefined : afterTrouble(view, spec, need, begunAt, withinMs)
+    if (late) yield late
     if (!isFree(view, spec.id, group, from, Math.min(until, begunAt))) continue
     if (begunAt > until && mayBackOff(view, now, need, from)) continue
     // its reboot is the first thing that disturbs the cluster
-    if (begunAt <= until || isUndisturbed(view, machine, from, until)) yield { need, group, from, begunAt }
+    if (begunAt <= until || isUndisturbed(view, machine, from, until))
+      yield { need, group, from, begunAt, isOpening: from > at }
   }
+}
+
+/** However long it has tried in vain, no pause is longer than the longest. Its reboot disturbs from a call before it on. */
+function afterTrouble(
+  view: View,
+  spec: MachineSpec,
+  need: RebootNeed,
+  begunAt: number,
+  withinMs: number,
+): Chance | undefined {
+  const { lockBackoffMaxMs, reconcileMs, callTimeoutMs } = view.tuning
+  const until = begunAt - callTimeoutMs - 1
+  const from = until - withinMs
+  const since = from - 2 * lockBackoffMaxMs - reconcileMs
+  if (need.kind !== 'reboot.asked' || begunAt === Infinity || since <= need.at || spec.soakMs !== undefined)
+    return undefined
+  const [configured, ...others] = inForceDuring(view, spec, need.at, begunAt)
+  if (!configured || others.length > 0 || !isCalm(view, since, until)) return undefined
+  const { group } = configured.configured
+  return isFree(view, spec.id, group, since, until) ? { need, group, from, begunAt } : undefined
 }
 
 /**

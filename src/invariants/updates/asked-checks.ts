@@ -10,7 +10,7 @@ import { eventsOf } from '../history/kinds.ts'
 import { traceOf } from '../history/traces.ts'
 import type { View } from '../history/view.ts'
 import { type Counted, each } from '../invariant.ts'
-import { isAtRest, isTold } from './engine-at-rest.ts'
+import { isAtRest, isTold, isUnanswered } from './engine-at-rest.ts'
 
 export const checksWhenAsked = (view: View): Counted =>
   each(
@@ -31,9 +31,10 @@ function dueAfter(view: View, { step, outcome, at }: EventOf<'operator.answered'
   const busyMs = 3 * view.tuning.callTimeoutMs
   const told = traceOf(view, machine).filter((event) => isTold(event) || event.kind === 'boot.good')
   const last = told.findLast((event) => event.at < asked.at)
-  if (!last || last.at > asked.at - busyMs || (isTold(last) && !isAtRest(last))) return undefined
+  if (!last || last.at > asked.at - busyMs || (isTold(last) && !isAtRest(last) && !isUnanswered(last))) return undefined
   const dueBy = at + busyMs
   const isKept = told.some((event) => asked.at <= event.at && event.at <= dueBy)
-  const isFair = dueBy <= view.endedAt && isCalm(view, last.at + 1, dueBy)
+  const isFair =
+    dueBy <= view.endedAt && isCalm(view, isTold(last) && isUnanswered(last) ? asked.at - busyMs : last.at + 1, dueBy)
   return isKept || isFair ? { machine, asked, dueBy, isKept } : undefined
 }

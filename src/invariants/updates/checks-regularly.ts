@@ -6,7 +6,7 @@ import type { View } from '../history/view.ts'
 import { both, each, held, type Invariant, violated } from '../invariant.ts'
 import type { Violation } from '../verdict.ts'
 import { checksWhenAsked } from './asked-checks.ts'
-import { isAtRest, TOLD, type Told } from './engine-at-rest.ts'
+import { isAtRest, isUnanswered, TOLD, type Told } from './engine-at-rest.ts'
 
 /**
  * Source: flatcar/Flatcar #388 (an engine that was started anew while an update waited for its reboot did not reach its server any
@@ -22,7 +22,7 @@ export const checksRegularly: Invariant = {
     if (view.tuning.updates === undefined) return held(0)
     const tooOften = crowded(view, view.tuning.updates.periodicMs)
     if (tooOften) return violated(tooOften)
-    const regular = each(restsOf(view, withinMs(view, view.tuning.updates)), ({ since, dueBy, isKept }) => {
+    const regular = each(restsOf(view, view.tuning.updates), ({ since, dueBy, isKept }) => {
       if (isKept) return undefined
       const { machine, at, id } = since
       return {
@@ -53,31 +53,40 @@ function crowded(view: View, periodicMs: number): Violation | undefined {
   return undefined
 }
 
+type Times = NonNullable<View['tuning']['updates']>
+
 /** Before it asks, a machine tells what it has still to report. */
-const withinMs = (
-  { tuning }: View,
-  { initialMs, periodicMs, fuzzMs }: NonNullable<View['tuning']['updates']>,
-): number => Math.max(initialMs, periodicMs) + fuzzMs + 3 * tuning.callTimeoutMs
+const withinMs = ({ tuning }: View, { initialMs, periodicMs, fuzzMs }: Times): number =>
+  Math.max(initialMs, periodicMs) + fuzzMs + 3 * tuning.callTimeoutMs
 
 interface Rest {
-  readonly since: Told
+  readonly since: Pick<Told, 'machine' | 'at' | 'id'>
   readonly dueBy: number
   /** The machine asked again by then. */
   readonly isKept: boolean
 }
 
-/** The times between two checks of one boot in which a machine had nothing to do but to wait for the next. */
-function* restsOf(view: View, patienceMs: number): Generator<Rest> {
-  for (const events of Map.groupBy(eventsAmong(view, ...TOLD), ({ source }) => source).values()) {
-    let hasServer = true
+/** The times in one boot in which a machine had nothing to do but to wait for its next check: from its good boot on. */
+function* restsOf(view: View, times: Times): Generator<Rest> {
+  const patienceMs = withinMs(view, times)
+  for (const events of Map.groupBy(eventsAmong(view, ...TOLD, 'boot.good'), ({ source }) => source).values()) {
+    let hasServer: boolean | undefined
     for (const [index, since] of events.entries()) {
       if (since.kind === 'machine.configured') hasServer = since.channel !== null
-      if (!hasServer || !isAtRest(since)) continue
-      const dueBy = since.at + patienceMs
       const next = events[index + 1]
+      if (since.kind !== 'boot.good' && isUnanswered(since) && next) yield* afterNoAnswer(view, times, since, next.at)
+      if (since.kind === 'boot.good' ? hasServer !== true : hasServer === false || !isAtRest(since)) continue
+      const dueBy = since.at + patienceMs
       if (next && next.at <= dueBy) {
-        if (next.kind === 'update.checked') yield { since, dueBy, isKept: true }
-      } else if (dueBy <= view.endedAt && isCalm(view, since.at, dueBy)) yield { since, dueBy, isKept: false }
+        if (next.kind === 'update.checked' && since.kind !== 'boot.good') yield { since, dueBy, isKept: true }
+      } else if (dueBy <= view.endedAt && isCalm(view, since.at + 1, dueBy)) yield { since, dueBy, isKept: false }
     }
   }
+}
+
+/** The wait is spread by half of itself. What the next check brings about disturbs from a call before it on. */
+function* afterNoAnswer(view: View, times: Times, unanswered: Told, nextAt: number): Generator<Rest> {
+  const dueBy = nextAt - view.tuning.callTimeoutMs - 1
+  const at = dueBy - Math.max(1.5 * times.maxBackoffMs + 3 * view.tuning.callTimeoutMs, withinMs(view, times))
+  if (at > unanswered.at && isCalm(view, at, dueBy)) yield { since: { ...unanswered, at }, dueBy, isKept: false }
 }

@@ -20,3 +20,6 @@ export function isAtRest(event: Told): boolean {
   const { result, why } = event
   return result !== 'no-answer' && (result !== 'update' || (why !== undefined && why !== GOES_ON))
 }
+
+/** It is at no update either, and may wait for as long as `maxBackoffMs` has it. */
+export const isUnanswered = (event: Told): boolean => event.kind === 'update.checked' && event.result === 'no-answer'

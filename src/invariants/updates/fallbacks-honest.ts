@@ -1,4 +1,5 @@
 import type { EventOf } from '../../history/event.ts'
+import { endOf, everyBootOf } from '../history/boots.ts'
 import { isStarved } from '../history/calm.ts'
 import { clock } from '../history/clock.ts'
 import { eventsOf } from '../history/kinds.ts'
@@ -38,11 +39,14 @@ const triedFirst = (view: View) =>
 function illWhereSaid(view: View): Counted {
   const { goodAfterMs, callTimeoutMs, updates } = view.tuning
   if (updates === undefined || updates.healthWithinMs < goodAfterMs + callTimeoutMs) return held(0)
-  return each(eventsOf(view, 'boot.unhealthy'), ({ machine, boot, at, id }) => {
-    const slot = eventsOf(view, 'boot.slot').findLast((each) => each.machine === machine && each.boot === boot)
-    if (!slot || slot.payload === null || !view.expected.healthy.has(slot.version)) return undefined
+  const resets = everyBootOf(view).flatMap((boot) => {
+    const end = endOf(view, boot)
+    return end?.why === 'reset' ? { slot: boot.event, end } : []
+  })
+  return each(resets, ({ slot, end: { machine, at, id } }) => {
+    if (slot.payload === null || !view.expected.healthy.has(slot.version)) return undefined
     if (stoodStill(view, machine, slot.at, at) || isStarved(view, slot.at, at)) return undefined
-    const says = `${machine} took ${slot.version} for unhealthy at ${clock(at)}, and nothing is wrong with that release.`
+    const says = `${machine} reset itself at ${clock(at)} while it ran ${slot.version}, and nothing is wrong with that release.`
     return { says, at, events: [slot.id, id] }
   })
 }
