@@ -71,7 +71,14 @@ function tookItself(view: View, { version }: Explanation, { source, seq }: Event
       each.version.revision < version.revision &&
       each.version.added.includes(holder),
   )
-  return taken?.attempt?.begun.source === source && seq < (goodMarks(view).ending.get(source) ?? Infinity)
+  // it cannot tell its own write from a late one of an earlier boot, which came between its read and its write
+  const mayBeIts = ({ begun }: Attempt): boolean =>
+    begun.source === source &&
+    begun.operation === 'acquire' &&
+    begun.group === version.group &&
+    begun.base === taken?.version.previousRevision
+  const isIts = taken?.attempt?.begun.source === source || view.attempts.some(mayBeIts)
+  return isIts && seq < (goodMarks(view).ending.get(source) ?? Infinity)
 }
 
 /** Those that went by a slot, by machine. */
