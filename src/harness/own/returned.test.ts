@@ -91,10 +91,15 @@ test.each<[string, object, seatrial.Schedule?]>([
   expect(verdict?.kind === 'violated' && verdict.violation.says).toContain(says)
 })
 
+function onlyItsEnd(...given: Parameters<seatrial.ServerRules['rolloutAfter']>) {
+  const after = seatrial.SERVER_RULES.rolloutAfter(...given)
+  return after === 'goes-on' ? undefined : after
+}
+
 test.each<[string, object]>([
   ['anything that is true', engine({ mayInstall: () => 1 })],
   ['nothing, where that is no', engine({ replaces: nothing })],
-  ['nothing, where the rollout goes on', server({ rolloutAfter: nothing })],
+  ['nothing, where the rollout goes on', server({ rolloutAfter: onlyItsEnd })],
   [
     'what it keeps beside it',
     engine({
