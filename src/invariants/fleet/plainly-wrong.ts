@@ -103,7 +103,9 @@ function notAsAsked(view: View, registry: Snapshot, at: number): string | undefi
         continue
       const isServed = tiesOf(unit).starts.every((other) => registry.jobs.get(other)?.target === machine)
       const wasFenced = fencedOf(view, machine).hasBetween(last.at - CLOCK_SLACK_MS, last.at + CLOCK_SLACK_MS)
-      if (isServed && wasFenced && unit.options.every(({ section }) => section !== 'Unit')) {
+      // systemd refuses to start a socket whose service runs
+      const wasRefused = failedOn(view, placeOf({ unit: name, machine })).hasBetween(last.at, at)
+      if (isServed && wasFenced && !wasRefused && unit.options.every(({ section }) => section !== 'Unit')) {
         return `${name} was stopped when ${machine} gave its units up, and not started again`
       }
     }
