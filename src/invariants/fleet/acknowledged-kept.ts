@@ -2,7 +2,7 @@ import { NOT_MADE } from '../../fleet/api/refused.ts'
 import type { Job } from '../../fleet/snapshot.ts'
 import { TARGET_STATES } from '../../fleet/unit.ts'
 import type { EventOf } from '../../history/event.ts'
-import { appliedOf } from '../history/applied.ts'
+import { answersOf, appliedOf } from '../history/applied.ts'
 import { CLOCK_SLACK_MS, heardBy } from '../history/clock-slack.ts'
 import { type Counted, held, type Invariant, violated } from '../invariant.ts'
 import { eventsOf } from '../history/kinds.ts'
@@ -122,8 +122,6 @@ const isFromApi = ({ detail }: EventOf<'operator.answered'>): boolean => /^\d{3}
 const stepsByUnit = memoised((view) =>
   Map.groupBy(eventsOf(view, 'step.applied'), ({ step }) => view.expected.states.get(step)?.unit),
 )
-
-const answersOf = memoised((view) => new Map(eventsOf(view, 'operator.answered').map((event) => [event.step, event])))
 
 /** Is it about what the unit's submitter wants? */
 const isSubmitted = ({ part }: JobWrite): boolean => part === 'object' || part === 'target-state'

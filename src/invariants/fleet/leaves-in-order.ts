@@ -1,3 +1,4 @@
+import type { Snapshot } from '../../fleet/snapshot.ts'
 import type { EventOf } from '../../history/event.ts'
 import { clock } from '../history/clock.ts'
 import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
@@ -26,15 +27,7 @@ export const leavesInOrder: Invariant = {
   cases: 'reboot',
   judge: (view) =>
     each(departures(view), ({ reboot: { machine, started }, id, off }) => {
-      const registry = registryAsOf(view, off.at + CLOCK_SLACK_MS)
-      const [claimed] = [...(registry?.claims ?? [])].find(([, holder]) => holder === id) ?? []
-      const left = registry?.machines.has(id)
-        ? 'it was in the registry'
-        : claimed
-          ? `it held the claim of ${claimed}`
-          : registry?.leader?.machine === id
-            ? 'its engine had the lead'
-            : undefined
+      const left = leftIn(registryAsOf(view, off.at + CLOCK_SLACK_MS), id)
       if (left === undefined) return undefined
       return {
         says: `${machine} was off at ${clock(off.at)}, and ${left} still.`,
@@ -42,6 +35,15 @@ export const leavesInOrder: Invariant = {
         events: [started.id, off.id],
       }
     }),
+}
+
+/** What the registry still has of the machine, as half a sentence. */
+function leftIn(registry: Snapshot | undefined, id: string): string | undefined {
+  if (registry === undefined) return undefined
+  if (registry.machines.has(id)) return 'it was in the registry'
+  const [claimed] = [...registry.claims].find(([, holder]) => holder === id) ?? []
+  if (claimed !== undefined) return `it held the claim of ${claimed}`
+  return registry.leader?.machine === id ? 'its engine had the lead' : undefined
 }
 
 function* departures(view: View): Generator<Departure> {

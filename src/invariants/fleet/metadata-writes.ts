@@ -4,11 +4,10 @@ import { NOT_MADE } from '../../fleet/api/refused.ts'
 import { metadataKey } from '../../fleet/registry/keys.ts'
 import { parseKey } from '../../fleet/registry/parse-key.ts'
 import type { EventOf } from '../../history/event.ts'
-import { appliedOf } from '../history/applied.ts'
+import { answersOf, appliedOf } from '../history/applied.ts'
 import { clock } from '../history/clock.ts'
 import { CLOCK_SLACK_MS, heardBy } from '../history/clock-slack.ts'
 import type { SetKey } from '../history/expected.ts'
-import { eventsOf } from '../history/kinds.ts'
 import type { View, Write } from '../history/view.ts'
 import { type Counted, held, violated } from '../invariant.ts'
 import { fleetIdOf } from './registry-history.ts'
@@ -66,7 +65,7 @@ const madeBy = (view: View, { answered }: Asked): number =>
 function askedIn(view: View): readonly Asked[] {
   return [...view.expected.metadata].flatMap(([step, set]) => {
     const [id, at] = [fleetIdOf(view, set.machine), appliedOf(view).get(step)?.at]
-    const answered = eventsOf(view, 'operator.answered').find((event) => event.step === step)
+    const answered = answersOf(view).get(step)
     return id === undefined || at === undefined ? [] : { ...set, stored: metadataKey(id, set.key), at, answered }
   })
 }

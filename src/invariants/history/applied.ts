@@ -8,6 +8,11 @@ import type { View } from './view.ts'
 /** By the step's number. */
 export const appliedOf = memoised((view) => new Map(eventsOf(view, 'step.applied').map((event) => [event.step, event])))
 
+/** What the operator of each step was told, by the step's number. */
+export const answersOf = memoised(
+  (view) => new Map(eventsOf(view, 'operator.answered').map((event) => [event.step, event])),
+)
+
 /** Whether the event is of a step that asks for a list. That disturbs nobody, and so excuses nothing. */
 export const onlyLooks = (view: View, event: Event): boolean =>
   (event.kind === 'step.applied' || event.kind === 'operator.answered') && view.expected.lists.has(event.step)

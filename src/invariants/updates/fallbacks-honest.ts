@@ -17,7 +17,7 @@ export const fallbacksHonest: Invariant = {
   promise: 'A machine says that it fell back from a release only if it has tried to boot that, as often as it was to.',
   nature: 'safety',
   cases: 'fallback',
-  judge: (view) => both(triedFirst(view), () => illWhereSaid(view)),
+  judge: (view) => both(triedFirst(view), () => resetOnlyIfIll(view)),
 }
 
 const triedFirst = (view: View) =>
@@ -36,7 +36,7 @@ const triedFirst = (view: View) =>
  * A watchdog that asks for more than the release's own health, such as the store, throws a good release away for a fault of something else.
  * It may have had too little time: where the machine stood still, or had no processor.
  */
-function illWhereSaid(view: View): Counted {
+function resetOnlyIfIll(view: View): Counted {
   const { goodAfterMs, callTimeoutMs, updates } = view.tuning
   if (updates === undefined || updates.healthWithinMs < goodAfterMs + callTimeoutMs) return held(0)
   const resets = everyBootOf(view).flatMap((boot) => {
