@@ -112,7 +112,8 @@ export class Kernel {
 
   /** What a timer calls: ends a `sleep`, or a `receive` whose deadline this is. */
   expire(task: Task<unknown>, epoch: number): void {
-    if (task.until !== undefined && task.epoch === epoch && this.#movedOn(task, task.until())) return
+    if (task.epoch !== epoch || task.ending !== undefined) return
+    if (task.until !== undefined && this.#movedOn(task, task.until())) return
     this.wake(task, epoch, task.receiving ? DEADLINE : undefined)
   }
 

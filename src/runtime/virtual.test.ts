@@ -2,7 +2,7 @@ import { describe, expect, test } from '@jest/globals'
 import fc from 'fast-check'
 import type { Host } from './host.ts'
 import { Mailbox } from './mailbox.ts'
-import { now, type Program, receive, send, sleep, spawn } from './operation.ts'
+import { now, type Program, receive, receiveUntil, send, sleep, spawn } from './operation.ts'
 import { RandomStream } from './random.ts'
 import { Exhausted, Runaway } from './runaway.ts'
 import { runtimeContract } from '../worlds/contracts/runtime.ts'
@@ -152,4 +152,22 @@ describe('a program that keeps it from moving on', () => {
     crashed: (_, error) => crashed.push(`${name}: ${(error as Error).stack}`),
     frozen: false,
   })
+})
+
+test('a deadline that moves on is not asked for any more once its task is dropped', () => {
+  const { kernel, timers } = virtualRunner()
+  const asked: number[] = []
+  const until = (): number => {
+    asked.push(timers.now())
+    return timers.now() + 10
+  }
+  function* waits(): Program<void> {
+    yield* receiveUntil(new Mailbox(), until)
+  }
+  const host = { name: 'h', random: new RandomStream(1, 'h'), ports: {}, record() {}, crashed() {}, frozen: false }
+  const task = kernel.start('waits', host, waits())
+  timers.advance(25)
+  kernel.drop(task)
+  timers.advance(100)
+  expect(asked).toEqual([0, 10, 20])
 })
