@@ -2,7 +2,8 @@
 // of a runner's contract, so both runners wait in this queue.
 //
 // A heap in parallel arrays: comparing two entries touches numbers only. Each entry has four children, so that it is half as
-// deep as one with two, and an entry moves half as often.
+// deep as one with two, and an entry moves half as often. What falls due mostly asks for the next thing, a message that is
+// due before all else: so the first place is left open for that, and filled from the end only if nothing comes.
 
 import type { Task } from './task.ts'
 
@@ -11,7 +12,9 @@ export type Due = Task<unknown> | Callback
 
 export class DueQueue {
   #sequence = 0
+  /** With the first place, even while that is open. */
   #size = 0
+  #isFirstOpen = false
   readonly #at: number[] = []
   readonly #order: number[] = []
   readonly #what: Due[] = []
@@ -19,10 +22,11 @@ export class DueQueue {
 
   /** When the first entry falls due; Infinity when there is none. */
   get earliest(): number {
+    if (this.#isFirstOpen) this.#close()
     return this.#size === 0 ? Infinity : (this.#at[0] as number)
   }
 
-  /** The task or callback that falls due first, and its epoch. The queue must not be empty. */
+  /** The task or callback that falls due first, and its epoch. To be asked after `earliest` has said that there is one. */
   get first(): Due {
     return this.#what[0] as Due
   }
@@ -48,6 +52,10 @@ export class DueQueue {
   }
 
   push(at: number, what: Due, epoch: number, order = this.#sequence++): void {
+    if (this.#isFirstOpen) {
+      this.#sink(at, order, what, epoch)
+      return
+    }
     let hole = this.#size++
     while (hole > 0) {
       const parent = (hole - 1) >> 2
@@ -60,30 +68,38 @@ export class DueQueue {
   }
 
   removeFirst(): void {
+    this.#isFirstOpen = true
+  }
+
+  #close(): void {
     const last = --this.#size
-    const at = this.#at[last] as number
-    const order = this.#order[last] as number
     const what = this.#what.pop() as Due
-    const epoch = this.#epoch[last] as number
-    if (last === 0) return
+    if (last === 0) this.#isFirstOpen = false
+    else this.#sink(this.#at[last] as number, this.#order[last] as number, what, this.#epoch[last] as number)
+  }
+
+  /** Puts an entry into the open place, and lets it sink to its own. */
+  #sink(at: number, order: number, what: Due, epoch: number): void {
+    this.#isFirstOpen = false
+    const times = this.#at
+    const orders = this.#order
+    const size = this.#size
     let hole = 0
-    for (;;) {
-      const eldest = 4 * hole + 1
-      if (eldest >= last) break
-      const end = Math.min(eldest + 4, last)
+    for (let eldest = 1; eldest < size; eldest = 4 * hole + 1) {
       let child = eldest
-      for (let other = eldest + 1; other < end; other++) if (this.#before(other, child)) child = other
-      const childAt = this.#at[child] as number
-      if (at < childAt || (at === childAt && order < (this.#order[child] as number))) break
+      let childAt = times[child] as number
+      for (let other = Math.min(eldest + 4, size) - 1; other > eldest; other--) {
+        const otherAt = times[other] as number
+        if (otherAt > childAt || (otherAt === childAt && (orders[other] as number) > (orders[child] as number)))
+          continue
+        child = other
+        childAt = otherAt
+      }
+      if (at < childAt || (at === childAt && order < (orders[child] as number))) break
       this.#move(child, hole)
       hole = child
     }
     this.#place(hole, at, order, what, epoch)
-  }
-
-  #before(a: number, b: number): boolean {
-    const difference = (this.#at[a] as number) - (this.#at[b] as number)
-    return difference < 0 || (difference === 0 && (this.#order[a] as number) < (this.#order[b] as number))
   }
 
   #move(from: number, to: number): void {

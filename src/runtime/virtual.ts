@@ -55,11 +55,11 @@ export class VirtualTimers implements Timers {
    */
   advance(until: number, done?: () => boolean): void {
     const queue = this.#queue
-    while (queue.earliest <= until && queue.earliest !== Infinity) {
+    for (let at = queue.earliest; at <= until && at !== Infinity; at = queue.earliest) {
       if (done?.()) return
       const what = queue.first
       const epoch = queue.firstEpoch
-      this.#now = queue.earliest
+      this.#now = at
       this.#place = queue.firstOrder
       if (this.#now >= this.#watchedFrom + 1) {
         this.#watchedFrom = this.#now

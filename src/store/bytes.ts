@@ -1,7 +1,7 @@
 // Requests as bytes: their texts in UTF-8, and whether they are too large. etcd limits the size of a proposal
 // (--max-request-bytes), and gRPC that of any message that a member receives.
 
-import type { Compare, Delete, Put, Range, StoreRequest, Txn } from './contract.ts'
+import type { Delete, Put, Range, StoreRequest, Txn } from './contract.ts'
 import { isReadOnly } from './txn.ts'
 
 /** etcd's default: 1.5 MiB for what its members are to agree on. */
@@ -48,12 +48,12 @@ const hasTexts = (request: StoreRequest): request is Request =>
 const isIllFormed = (text: string): number => (text.isWellFormed() ? 0 : 1)
 
 /** Of all texts of a request. No list is made of them, since every request comes by here twice. */
-function sumOf(request: Request | Compare, of: (text: string) => number): number {
-  if ('target' in request) return of(request.key) + (request.target === 'value' ? of(request.operand) : 0)
+function sumOf(request: Request, of: (text: string) => number): number {
   if (request.kind !== 'txn')
     return of(request.key) + of((request.kind === 'put' ? request.value : request.rangeEnd) ?? '')
   let sum = 0
-  for (const part of [request.compares, request.then, request.otherwise])
-    for (const each of part) sum += sumOf(each, of)
+  for (const each of request.compares) sum += of(each.key) + (each.target === 'value' ? of(each.operand) : 0)
+  for (const each of request.then) sum += sumOf(each, of)
+  for (const each of request.otherwise) sum += sumOf(each, of)
   return sum
 }

@@ -42,10 +42,11 @@ export function awaitEvent(recorder: Recorder): (request: AwaitRequest, reply: R
 
 function addFor(about: MachineId | undefined, byMachine: ByMachine | undefined, waiters: Waiter[]): void {
   if (byMachine === undefined) return
-  for (const machine of new Set([undefined, about])) {
+  const before = waiters.length
+  for (const machine of about === undefined ? [undefined] : [undefined, about]) {
     for (const waiter of byMachine.get(machine) ?? []) waiters.push(waiter)
   }
-  waiters.sort(inOrder)
+  if (waiters.length > before) waiters.sort(inOrder)
 }
 
 const inOrder = (one: Waiter, other: Waiter): number => one.order - other.order

@@ -1,5 +1,7 @@
 // A record that is a JSON object, read field by field.
 
+import { remembered } from '../../runtime/remembered.ts'
+
 /** A stored record cannot be read. What it is about is unknown, which is not the same as absent. */
 export class RecordUnreadable extends Error {
   readonly code = 'RECORD_UNREADABLE'
@@ -22,6 +24,9 @@ export function ifReadable<T>(decoded: () => T): T | undefined {
   }
 }
 
+/** In a simulation every machine, the harness and the judge read each record. */
+const parse = remembered((record): unknown => JSON.parse(record))
+
 /** Every reader throws RecordUnreadable where the field is not there, or is something else. */
 export class Fields {
   readonly #key: string
@@ -36,7 +41,7 @@ export class Fields {
   static of(key: string, record: string): Fields {
     let parsed: unknown
     try {
-      parsed = JSON.parse(record)
+      parsed = parse(record)
     } catch (cause) {
       throw new RecordUnreadable(key, 'is not JSON', cause)
     }

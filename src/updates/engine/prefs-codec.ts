@@ -13,8 +13,8 @@ export class EnginePrefsCorrupt extends Error {
   }
 }
 
-export const encodePrefs = ({ payload, ...prefs }: EnginePrefs): string =>
-  JSON.stringify({ ...prefs, payload: payload && encodePayloadState(payload) })
+export const encodePrefs = (prefs: EnginePrefs): string =>
+  JSON.stringify({ ...prefs, payload: prefs.payload && encodePayloadState(prefs.payload) })
 
 /** @throws EnginePrefsCorrupt */
 export function decodePrefs(document: string): EnginePrefs {

@@ -33,7 +33,7 @@ export const ACTIVITY_PREFIX = `${PREFIX}activity/`
 
 function keysBelow(prefix: string): Keys {
   const instances = remembered((track) => `${prefix}instances/${encodeURIComponent(track)}/`)
-  const activities = (track: string): string => `${prefix}activity/${encodeURIComponent(track)}/`
+  const activities = remembered((track) => `${prefix}activity/${encodeURIComponent(track)}/`)
   return {
     catalogue: `${prefix}catalogue`,
     rollout: remembered((track) => `${prefix}rollouts/${encodeURIComponent(track)}`),
