@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals'
 import { QUICK } from '../machine/tuning.ts'
 import type { Schedule } from '../schedule/schedule.ts'
-import { doubtsAbout } from './doubts.ts'
+import { doubtsAbout, doubtsOfUnit } from './doubts.ts'
 
 test('a schedule is warned of for a window of no length, and not for a short one', () => {
   const doubts = (length: string): readonly string[] => {
@@ -20,3 +20,15 @@ test('a schedule is warned of for a window of no length, and not for a short one
   expect(doubts('0h')).toEqual([expect.stringMatching(/^m0 has a window of no length, at 04:00: /)])
   expect(doubts('1m')).toEqual([])
 })
+
+test.each([
+  ['Requires', 'log@%H.service', 1],
+  ['Wants', 'db.service log-%m.service', 1],
+  ['Requires', 'log@%i.service', 0],
+  ['After', 'log@%H.service', 0],
+  ['Description', 'The shop on %H', 0],
+])('%s=%s has %d warnings that a unit is named after its machine', (name, value, count) =>
+  expect(doubtsOfUnit('web@1.service', [{ section: 'Unit', name, value }])).toEqual(
+    Array(count).fill(expect.stringContaining(`${name}=${value} names another unit on each machine`)),
+  ),
+)

@@ -3,6 +3,8 @@
 
 import { doubtsOf } from '../fleet/ctl/check.ts'
 import { passedOverBySystemd } from '../fleet/manager/read/passed-over.ts'
+import { specifiersOf } from '../fleet/manager/read/specifiers.ts'
+import { tiesOf } from '../fleet/manager/read/ties.ts'
 import { UnitFileInvalid } from '../fleet/unit-file/parse.ts'
 import { parseTypedUnitFile } from '../fleet/unit-file/typed.ts'
 import type { UnitOption } from '../fleet/unit-file/unit-file.ts'
@@ -35,7 +37,21 @@ export function doubtsAbout(written: Schedule, played: Schedule): readonly strin
 export const doubtsOfUnit = (unit: string, options: readonly UnitOption[]): readonly string[] => [
   ...doubtsOf(options).map(({ text }) => text),
   ...passedOverBySystemd(unit, options),
+  ...options.flatMap((option) => startedByMachine(unit, option)),
 ]
+
+const A_MACHINE = { '/etc/hostname': 'host', '/etc/machine-id': 'id' }
+
+/** fleet and the judges read a file once for all machines. Its fence would keep systemd from starting a unit that it does not expect. */
+function startedByMachine(unit: string, option: UnitOption): readonly string[] {
+  const { name, value } = option
+  const there = specifiersOf(unit, A_MACHINE)(value)
+  if (there === undefined || there === specifiersOf(unit, {})(value) || option.section !== 'Unit') return []
+  if (tiesOf({ name: 'any.service', options: [{ ...option, value: there }] }).starts.length === 0) return []
+  return [
+    `${name}=${value} names another unit on each machine: here that runs only if it is started itself, and not if it is only loaded`,
+  ]
+}
 
 /** The same of several, each by its name. Instances share a text, which is spoken of once. */
 export function passedOverIn(units: readonly (NamedUnit & { readonly unit?: string })[]): readonly string[] {
