@@ -36,3 +36,19 @@ test('a release that is not well may use up all of its tries', () => {
   })
   expect(invariants.filter(({ verdict }) => verdict.kind === 'violated')).toEqual([])
 })
+
+test('a machine that never comes up because another one has its id in fleet is told as that', () => {
+  const { invariants } = judgementOf({
+    topology: {
+      machines: machines.map((machine, index) => ({
+        ...machine,
+        fleet: { metadata: {}, ...(index > 0 && { id: 'clone' }) },
+      })),
+    },
+    tuning: fleetTimes(QUICK),
+    steps: [],
+  })
+  expect(invariants.find(({ id }) => id === 'comes-up')?.verdict).toMatchObject({
+    violation: { says: expect.stringMatching(/ m[12] cannot join fleet: m[12] has its id, clone\.$/) },
+  })
+})

@@ -28,6 +28,21 @@ export const isCalm = (view: View, from: number, until: number): boolean =>
 export const isCalmButForLeases = (view: View, from: number, until: number): boolean =>
   view.phases.has('storm') && disturbances(view).around(until, from).next().done === true
 
+/**
+ * The last `forMs` before something was done at last, if they began after `since` and were calm. They end a call before it: what
+ * it brings about disturbs from then on.
+ */
+export function calmBefore(
+  view: View,
+  doneAt: number,
+  forMs: number,
+  since: number,
+): { readonly from: number; readonly until: number } | undefined {
+  const until = doneAt - view.tuning.callTimeoutMs - 1
+  const from = until - forMs
+  return from > since && isCalm(view, from, until) ? { from, until } : undefined
+}
+
 /** Was nothing out of order between the two instants, but for what this step takes out? */
 export function isCalmButFor(view: View, step: number, out: TakenOut, from: number, until: number): boolean {
   const { machine, what } = out

@@ -1,7 +1,7 @@
 import type { MachineId } from '../../history/event.ts'
 import { machineOf } from '../../machine/topology.ts'
 import type { Tuning } from '../../machine/tuning.ts'
-import { isCalm } from '../history/calm.ts'
+import { calmBefore, isCalm } from '../history/calm.ts'
 import { clock } from '../history/clock.ts'
 import { configurationsOf, inForce } from '../history/configurations.ts'
 import { eventsOf } from '../history/kinds.ts'
@@ -62,13 +62,14 @@ function afterBoot(view: View, due: Due): Chance | undefined {
     : undefined
 }
 
-/** However long it has tried in vain, no pause is longer than the longest. What follows the release disturbs from a call before it on. */
+/** However long it has tried in vain, no pause is longer than the longest. */
 function afterTrouble(view: View, { holder, taken, good, freed, soakMs }: Due): Chance | undefined {
   const { tuning } = view
   const withinMs = soakMs + 2 * tuning.lockBackoffMaxMs + tuning.reconcileMs + patienceMs(tuning, MOST_RACES)
-  const until = freed.event.at - tuning.callTimeoutMs - 1
-  const from = until - withinMs
-  if (from <= good.at || !isCalm(view, from, until) || racesLost(view, holder, from, until) > 0) return undefined
+  const calm = calmBefore(view, freed.event.at, withinMs, good.at)
+  if (calm === undefined) return undefined
+  const { from, until } = calm
+  if (racesLost(view, holder, from, until) > 0) return undefined
   return semaphoresDuring(view, taken.group, from, until).includes(undefined) ? undefined : { from, withinMs }
 }
 

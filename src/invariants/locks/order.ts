@@ -70,3 +70,13 @@ export function turnSince(view: View, { id, after = [] }: MachineSpec): number |
   const since = Math.max(...after.map((first) => knownSince(view, first, next)))
   return since === Infinity ? undefined : since
 }
+
+/** Since when the store had said, at that time, that all who come first run the release; Infinity: it had not. */
+export function toldItsTurnSince(view: View, { after = [] }: MachineSpec, version: string, at: number): number {
+  const toldSince = (first: MachineId): number => {
+    const told = instancesOf(view).filter(({ instance, event }) => instance?.machine === first && event.at <= at)
+    const lastBehind = told.findLastIndex(({ instance }) => instance && newer(version, instance.version))
+    return told[lastBehind + 1]?.event.at ?? Infinity
+  }
+  return Math.max(0, ...after.map(toldSince))
+}

@@ -2,15 +2,18 @@ import type { EventOf, MachineId } from '../../history/event.ts'
 import type { Semaphore } from '../../locksmith/semaphore.ts'
 import { machineOf, type MachineSpec, strategyOf, hasFleetLock } from '../../machine/topology.ts'
 import { hasHours } from '../../machine/window.ts'
-import { isCalm, isCalmButForReboots } from '../history/calm.ts'
+import { calmBefore, isCalm, isCalmButForReboots } from '../history/calm.ts'
 import { clock } from '../history/clock.ts'
 import { inForce, inForceDuring } from '../history/configurations.ts'
 import { eventsAmong, eventsOf } from '../history/kinds.ts'
 import { memoised } from '../history/memo.ts'
 import { Timeline } from '../history/timeline.ts'
+import { traceOf } from '../history/traces.ts'
 import type { View } from '../history/view.ts'
 import { both, type Counted, each, type Invariant } from '../invariant.ts'
+import { beginsUpdate } from '../updates/begins-update.ts'
 import { forItsServer, needWords, type RebootNeed } from '../waits.ts'
+import { toldItsTurnSince } from './order.ts'
 import { requestsNoted } from './orders-taken.ts'
 import { semaphoresDuring } from './semaphores.ts'
 import { opensAt } from './windows.ts'
@@ -80,13 +83,12 @@ function* needsOf(view: View, withinMs: number): Generator<Chance> {
       strategyOf({ ...spec, strategy }) === 'off' ||
       forItsServer(view, now) !== undefined ||
       maySoak(view, now, from) ||
-      now.after !== undefined ||
       begun?.kind === 'machine.off'
     )
       continue
     const late = waits ? undefined : afterTrouble(view, spec, need, begunAt, withinMs)
     if (late) yield late
-    if (!isFree(view, spec.id, group, from, Math.min(until, begunAt))) continue
+    if (now.after !== undefined || !isFree(view, spec.id, group, from, Math.min(until, begunAt))) continue
     if (begunAt > until && mayBackOff(view, now, need, from)) continue
     // its reboot is the first thing that disturbs the cluster
     if (begunAt <= until || isUndisturbed(view, machine, from, until))
@@ -94,7 +96,7 @@ function* needsOf(view: View, withinMs: number): Generator<Chance> {
   }
 }
 
-/** However long it has tried in vain, no pause is longer than the longest. Its reboot disturbs from a call before it on. */
+/** However long it has tried in vain, no pause is longer than the longest. */
 function afterTrouble(
   view: View,
   spec: MachineSpec,
@@ -102,16 +104,26 @@ function afterTrouble(
   begunAt: number,
   withinMs: number,
 ): Chance | undefined {
-  const { lockBackoffMaxMs, reconcileMs, callTimeoutMs } = view.tuning
-  const until = begunAt - callTimeoutMs - 1
-  const from = until - withinMs
-  const since = from - 2 * lockBackoffMaxMs - reconcileMs
-  if (need.kind !== 'reboot.asked' || begunAt === Infinity || since <= need.at || spec.soakMs !== undefined)
-    return undefined
+  if (begunAt === Infinity || spec.soakMs !== undefined) return undefined
+  const { lockBackoffMaxMs, reconcileMs } = view.tuning
+  const calm = calmBefore(view, begunAt, 2 * lockBackoffMaxMs + reconcileMs + withinMs, need.at)
+  if (calm === undefined || calm.from <= mayRebootSince(view, spec, need, begunAt)) return undefined
   const [configured, ...others] = inForceDuring(view, spec, need.at, begunAt)
-  if (!configured || others.length > 0 || !isCalm(view, since, until)) return undefined
+  if (!configured || others.length > 0) return undefined
   const { group } = configured.configured
-  return isFree(view, spec.id, group, since, until) ? { need, group, from, begunAt } : undefined
+  return isFree(view, spec.id, group, calm.from, calm.until)
+    ? { need, group, from: calm.until - withinMs, begunAt }
+    : undefined
+}
+
+/** Infinity: nobody can say. An update is a reason for as long as it stays installed, and others may have to run it first. */
+function mayRebootSince(view: View, spec: MachineSpec, need: RebootNeed, begunAt: number): number {
+  if (need.kind === 'reboot.asked' && spec.after === undefined) return need.at
+  const last = traceOf(view, spec.id).findLast(
+    (event) => event.at <= begunAt && (event.kind === 'update.installed' || beginsUpdate(event)),
+  )
+  if (last?.kind !== 'update.installed') return Infinity
+  return Math.max(last.at, toldItsTurnSince(view, spec, last.version, begunAt))
 }
 
 /**

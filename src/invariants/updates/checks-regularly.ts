@@ -1,5 +1,5 @@
 import type { EventOf } from '../../history/event.ts'
-import { isCalm } from '../history/calm.ts'
+import { calmBefore, isCalm } from '../history/calm.ts'
 import { clock } from '../history/clock.ts'
 import { eventsAmong, eventsOf } from '../history/kinds.ts'
 import type { View } from '../history/view.ts'
@@ -84,9 +84,9 @@ function* restsOf(view: View, times: Times): Generator<Rest> {
   }
 }
 
-/** The wait is spread by half of itself. What the next check brings about disturbs from a call before it on. */
+/** The wait is spread by half of itself. */
 function* afterNoAnswer(view: View, times: Times, unanswered: Told, nextAt: number): Generator<Rest> {
-  const dueBy = nextAt - view.tuning.callTimeoutMs - 1
-  const at = dueBy - Math.max(1.5 * times.maxBackoffMs + 3 * view.tuning.callTimeoutMs, withinMs(view, times))
-  if (at > unanswered.at && isCalm(view, at, dueBy)) yield { since: { ...unanswered, at }, dueBy, isKept: false }
+  const longestMs = Math.max(1.5 * times.maxBackoffMs + 3 * view.tuning.callTimeoutMs, withinMs(view, times))
+  const calm = calmBefore(view, nextAt, longestMs, unanswered.at)
+  if (calm) yield { since: { ...unanswered, at: calm.from }, dueBy: calm.until, isKept: false }
 }

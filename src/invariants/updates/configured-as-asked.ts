@@ -5,13 +5,13 @@ import { eventsAmong } from '../history/kinds.ts'
 import type { View } from '../history/view.ts'
 import { each, type Invariant, violated } from '../invariant.ts'
 import { isSameWindow, type PlainConf } from '../rules/plain-conf.ts'
-import { confNotTaken } from './confs-taken.ts'
+import { channelLost, confNotTaken } from './confs-taken.ts'
 
 type Configured = EventOf<'machine.configured'>
 
 /**
- * All else that is judged of a machine's strategy, group, window and channel goes by what it says it goes by. Nothing is said of a text that a
- * machine refuses, or that needs more than a plain reading. Source: flatcar/Flatcar #114 (machines went by the file of their image).
+ * All else that is judged of a machine's strategy, group, window and channel goes by what it says it goes by. Nothing is said of a text that
+ * needs more than a plain reading. Source: flatcar/Flatcar #114 (machines went by the file of their image).
  */
 export const configuredAsAsked: Invariant = {
   id: 'configured-as-asked',
@@ -20,7 +20,7 @@ export const configuredAsAsked: Invariant = {
   nature: 'safety',
   cases: 'configuration',
   judge(view) {
-    const notTaken = confNotTaken(view)
+    const notTaken = confNotTaken(view) ?? channelLost(view)
     if (notTaken) return violated(notTaken)
     const strayed = strayChecks(view)
     return each(configurationsOf(view), ({ event, conf }) => {

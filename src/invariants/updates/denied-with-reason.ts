@@ -124,7 +124,7 @@ interface Ground {
 function reasonHeldUntil({ machine, why = '' }: EventOf<'update.checked'>, ground: Ground): number | undefined {
   const { catalogue, group, standing, from, until } = ground
   const { policy } = group
-  if (why === APP_STATUS.updateInProgress) return isToBeReplaced(machine, ground) ? -Infinity : undefined
+  if (why === APP_STATUS.updateInProgress) return inProgressUntil(machine, ground)
   if (why === 'error-updatesDisabled') {
     const isShut = policy.officeHours && [from, until].some((at) => !isAtOffice(policy.timeZone, at))
     return !policy.updatesEnabled || isShut ? Infinity : -Infinity
@@ -134,6 +134,13 @@ function reasonHeldUntil({ machine, why = '' }: EventOf<'update.checked'>, groun
   const heldUntil = standing.heldUntil.get(key) ?? untilWhen(why, policy, max, [...standing.instances.values()])
   if (heldUntil !== undefined) standing.heldUntil.set(key, heldUntil)
   return heldUntil
+}
+
+/** A grant runs out of time. Else a machine of which the server believes the wrong thing would get nothing for as long as its boot lasts. */
+function inProgressUntil(machine: string, ground: Ground): number | undefined {
+  if (isToBeReplaced(machine, ground)) return -Infinity
+  const grantedAt = ground.standing.instances.get(machine)?.grantedAt
+  return grantedAt === undefined ? undefined : grantedAt + ground.group.policy.updateTimeoutMs
 }
 
 /**

@@ -1,4 +1,4 @@
-import type { EventOf, MachineId } from '../../history/event.ts'
+import type { MachineId } from '../../history/event.ts'
 import { ERROR_CODE } from '../../updates/omaha/codes.ts'
 import { each, type Invariant } from '../invariant.ts'
 import type { Violation } from '../verdict.ts'
@@ -6,8 +6,7 @@ import { isCalm } from '../history/calm.ts'
 import { eventsAmong } from '../history/kinds.ts'
 import { clock } from '../history/clock.ts'
 import type { View } from '../history/view.ts'
-
-type Failed = EventOf<'update.failed'> | EventOf<'update.refused'>
+import { type Failed, putOffTooLong } from './waits-end.ts'
 
 /**
  * Failures are counted over so many of the shortest wait. It doubles from one to the next, up to 16, so six fit in, and two
@@ -34,7 +33,8 @@ export const downloadsBackOff: Invariant = {
     )
     return each(failed, (event) => {
       const before = byMachine.get(event.machine) ?? []
-      const violation = tooOften(before, event, waitMs) ?? tooSoon(view, before, event, waitMs)
+      const violation =
+        tooOften(before, event, waitMs) ?? tooSoon(view, before, event, waitMs) ?? putOffTooLong(view, event, waitMs)
       before.push(event)
       byMachine.set(event.machine, before)
       return violation
