@@ -16,6 +16,7 @@ import { withDisabledEngines } from './disabled-engine-arbitrary.ts'
 import { withFleet, withFleetTimesIfNeeded, withHabits, withNeededLoaded, withoutDuty } from './fleet-arbitrary.ts'
 import { withTimeForFloors } from './left-behind-arbitrary.ts'
 import { withLateChanges } from './late-changes-arbitrary.ts'
+import { asLongOutage } from './long-outage-arbitrary.ts'
 import { withNeeded, withOursNeeded, withoutDutyAlone } from './needed-units.ts'
 import { atAnyEdge } from './own-calendar.ts'
 import { type Limits, stepsFor, withItsPolicy } from './own-policy.ts'
@@ -30,6 +31,7 @@ import type { Schedule, Step } from './schedule.ts'
 import { stepsArbitrary } from './steps-arbitrary.ts'
 import { apartInTurns } from './turns-arbitrary.ts'
 import { withinFleetLock } from './within-fleetlock.ts'
+import { withoutProcesses } from './without-processes-arbitrary.ts'
 
 /** Which times to draw: those of production, short ones that suit containers too, or now the ones and now the others. */
 export type Pace = 'realistic' | 'quick' | 'mixed'
@@ -124,6 +126,7 @@ function schedulesOf(options: ScheduleOptions): fc.Arbitrary<Schedule> {
   const continued = (schedule: Schedule): Schedule =>
     (mayAddUnits && asRollingReboot(schedule)) ||
     (maxSteps === undefined && asRounds(schedule, isFixed)) ||
+    (maxSteps === undefined && !isFixed && asLongOutage(schedule)) ||
     withLateChanges(mayAddUnits ? withAwaited(withOursNeeded(schedule)) : schedule)
   const seeded = (setting: Setting, drawn: fc.Arbitrary<readonly Step[]>, goOn = continued): fc.Arbitrary<Schedule> =>
     fc.tuple(SEEDS, drawn).map(([seed, steps]) => {
@@ -154,7 +157,10 @@ function schedulesOf(options: ScheduleOptions): fc.Arbitrary<Schedule> {
   const ofEveryKind = mayBeCalm ? fc.oneof({ weight: 7, arbitrary: storms }, fc.noBias(calmDays)) : storms
   const whole = maxSteps === undefined ? ofEveryKind : stories
   const drawn = topology ? whole : whole.map(withDisabledEngines)
-  if (units === SAMPLE_UNITS) return drawn.map(withNeededLoaded).map(withHabits).map(withoutDuty)
+  if (units === SAMPLE_UNITS) {
+    const ours = drawn.map(withNeededLoaded).map(withHabits).map(withoutDuty)
+    return mayAddUnits ? ours.map(withoutProcesses) : ours
+  }
   // a person's own units are to run as they are
   const together = maxSteps === undefined ? drawn.map((schedule) => withNeeded(schedule, units.own)) : drawn
   return together.map((schedule) => withoutDutyAlone(schedule, units.own))

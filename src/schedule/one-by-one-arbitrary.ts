@@ -64,8 +64,20 @@ function ordered(schedule: Schedule, from: number, isFixed: boolean): Schedule {
   }
   if (steps.length === 0) return schedule
   if (outage) steps.unshift({ when: { at: from }, ...outage, forMs: at - from })
+  else steps.unshift(...littered(schedule, from))
   const stormMs = isFixed ? tuning.stormMs : Math.max(tuning.stormMs, at)
   return { ...schedule, tuning: { ...tuning, stormMs }, steps: [...schedule.steps, ...steps] }
+}
+
+/** Of so many schedules with orders and without an outage, one has garbage in its registry. */
+const LITTERED_ONE_IN = 4
+
+/** Garbage stays for good. Drawn by itself it is rare, and hardly any order comes after it. */
+function littered({ seed }: Schedule, at: number): readonly Step[] {
+  const chance = scattered(seed)
+  if (below(LITTERED_ONE_IN, chance, 170) !== 0) return []
+  const record = below(3, chance, 171) === 0 ? 'machine' : 'unit'
+  return [{ when: { at }, do: 'leave-garbage', record, name: 'stray.service', garbage: '{' }]
 }
 
 type Verb = `${'start' | 'load' | 'stop' | 'unload' | 'destroy' | 'submit'}-unit`

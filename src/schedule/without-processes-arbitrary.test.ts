@@ -1,0 +1,42 @@
+import { expect, test } from '@jest/globals'
+import { runTrialNow } from '../harness/trial.ts'
+import { reference } from '../machine/reference.ts'
+import { QUICK } from '../machine/tuning.ts'
+import { simWorld } from '../worlds/sim/sim-world.ts'
+import { cluster } from './arbitrary.ts'
+import { fleetTimes, inZones } from './fleet-arbitrary.ts'
+import type { Schedule, Step } from './schedule.ts'
+import { withoutProcesses } from './without-processes-arbitrary.ts'
+
+const PLAIN = '[Service]\nExecStart=/usr/bin/app\n'
+
+/** What each unit is shown as in the end, in each of the ways in which this file is started. */
+function endings(file: string): ReadonlySet<string> {
+  const setting = { topology: inZones(cluster({ both: 3 }), [], new Map()), tuning: fleetTimes(QUICK) }
+  const steps: readonly Step[] = [
+    { when: { at: 0 }, do: 'start-unit', machine: 'm0', unit: 'db.service', file },
+    { when: { at: 3_000 }, do: 'wait' },
+  ]
+  const all = Array.from({ length: 100 }, (_, seed) =>
+    withoutProcesses({ seatrial: 'schedule', version: 1, seed, ...setting, steps }),
+  )
+  return new Set([...new Map(all.map((each) => [JSON.stringify(each.steps), each])).values()].map(ending))
+}
+
+function ending(schedule: Schedule): string {
+  const { recording, judgement } = runTrialNow(simWorld, schedule, reference)
+  expect(judgement.verdict).toBe('holds')
+  const shown = recording.events.filter((event) => event.kind === 'unit.state')
+  return [...new Map(shown.map(({ unit, sub }) => [unit, `${unit} ${sub}`])).values()].toSorted().join(', ')
+}
+
+test('a plain service is now and then active without a process, or started by a timer', () =>
+  expect(endings(PLAIN)).toEqual(
+    new Set(['db.service running', 'db.service exited', 'db.service running, db.timer running']),
+  ))
+
+test('a global one gets no timer, which could not follow it', () =>
+  expect(endings(`${PLAIN}\n[X-Fleet]\nGlobal=true\n`)).toEqual(new Set(['db.service running', 'db.service exited'])))
+
+test('one with more settings stays as it is', () =>
+  expect(endings(`${PLAIN}Restart=always\n`)).toEqual(new Set(['db.service running'])))

@@ -1,0 +1,43 @@
+// Nearly all drawn units are a process that runs for as long as they are active, and code that takes the one for the other gets by with
+// them. Here the same stories are told of units that are active without a process.
+
+import { below, scattered } from './chance.ts'
+import { excusing } from './fleet-arbitrary.ts'
+import type { Schedule, Step } from './schedule.ts'
+
+/** Each of the two ways is that of one schedule in so many. */
+const ONE_IN = 16
+
+export function withoutProcesses(schedule: Schedule): Schedule {
+  const rewrite = [asSwitches, behindTimers][below(ONE_IN, scattered(schedule.seed), 160)]
+  return rewrite && schedule.tuning.fleet ? rewrite(schedule) : schedule
+}
+
+/** A [Service] with nothing in it but an app that runs until it is stopped, and serves no port. */
+const PLAIN = /^\[Service\]\nExecStart=\/usr\/bin\/app(?: --stop-ms \d+)?\n(?!\w)/m
+
+/** As one that takes an address or mounts a volume. Its stop is within the time limit of any pace. */
+const SWITCH = '[Service]\nType=oneshot\nRemainAfterExit=yes\nExecStart=/usr/bin/true\nExecStop=/usr/bin/sleep 0.4\n'
+
+function asSwitches(schedule: Schedule): Schedule {
+  const rewritten = (step: Step): Step =>
+    'file' in step && step.file !== undefined ? { ...step, file: step.file.replace(PLAIN, SWITCH) } : step
+  return { ...schedule, steps: schedule.steps.map(rewritten) }
+}
+
+/** The operator only loads a service, and starts a timer that follows it to its machine. */
+function behindTimers(schedule: Schedule): Schedule {
+  const excused = new Set(schedule.expect?.notRunning)
+  const steps = schedule.steps.flatMap((step): readonly Step[] => {
+    if (step.do !== 'start-unit' || !PLAIN.test(step.file ?? '') || step.file?.includes('Global=')) return [step]
+    const { when, machine, unit: service } = step
+    const unit = service.replace(/service$/, 'timer')
+    excused.add(unit)
+    const file = `[Timer]\nOnActiveSec=1\nAccuracySec=1ms\n\n[X-Fleet]\nMachineOf=${service}\n`
+    return [
+      { ...step, do: 'load-unit' },
+      { when, do: 'start-unit', machine, unit, file },
+    ]
+  })
+  return excusing({ ...schedule, steps }, excused)
+}
