@@ -8,11 +8,11 @@ import { appliedOf } from '../history/applied.ts'
 import { CLOCK_SLACK_MS, heardBy } from '../history/clock-slack.ts'
 import { eventsOf } from '../history/kinds.ts'
 import { toldBy } from '../history/told-by.ts'
+import { timelinesOf } from '../history/timelines.ts'
 import type { View } from '../history/view.ts'
 import { requestFailed } from '../request-failed.ts'
 import { isAcceptable } from '../rules/acceptable.ts'
 import type { Violation } from '../verdict.ts'
-import { timelinesOf } from './by-subject.ts'
 import { registryDuring, sharesId } from './registry-history.ts'
 
 type Answered = EventOf<'operator.answered'>

@@ -1,28 +1,13 @@
-// Events of one kind, grouped by what they are about and searchable by time, for judges that often ask what came before or
-// after.
+// What happened to units and to the machines of fleet, by unit and machine, and searchable by time.
 
 import { MACHINES, presenceKey } from '../../fleet/registry/keys.ts'
-import type { EventOf, FactKind, MachineId } from '../../history/event.ts'
+import type { EventOf, MachineId } from '../../history/event.ts'
 import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
 import { eventsOf } from '../history/kinds.ts'
 import { memoised } from '../history/memo.ts'
 import { fleetIdOf } from './registry-history.ts'
-import { Timeline } from '../history/timeline.ts'
+import { timelinesOf } from '../history/timelines.ts'
 import type { View } from '../history/view.ts'
-
-/** @param subjectOf undefined: nobody asks for the event */
-export function timelinesOf<K extends FactKind>(
-  kind: K,
-  subjectOf: (event: EventOf<K>, view: View) => string | undefined,
-  timeOf: (event: EventOf<K>) => number = ({ at }) => at,
-): (view: View, subject: string) => Timeline<EventOf<K>> {
-  const none = new Timeline<EventOf<K>>([], timeOf)
-  const bySubject = memoised((view): ReadonlyMap<string | undefined, Timeline<EventOf<K>>> => {
-    const groups = Map.groupBy(eventsOf(view, kind), (event) => subjectOf(event, view))
-    return new Map([...groups].map(([subject, events]) => [subject, new Timeline(events, timeOf)]))
-  })
-  return (view, subject) => bySubject(view).get(subject) ?? none
-}
 
 export interface OfUnit {
   readonly unit: string

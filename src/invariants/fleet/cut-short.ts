@@ -2,8 +2,9 @@
 
 import type { EventOf } from '../../history/event.ts'
 import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
+import { timelinesOf } from '../history/timelines.ts'
 import type { View } from '../history/view.ts'
-import { placeByFleetId, placeOf, statesOn, timelinesOf } from './by-subject.ts'
+import { placeByFleetId, placeOf, statesOn } from './by-subject.ts'
 import { goesDown } from './going-down.ts'
 import { registryDuring } from './registry-history.ts'
 

@@ -3,9 +3,10 @@
 import { Settings } from '../../fleet/manager/read/settings.ts'
 import type { Unit } from '../../fleet/unit.ts'
 import type { EventOf } from '../../history/event.ts'
+import { timelinesOf } from '../history/timelines.ts'
 import type { View } from '../history/view.ts'
 import { activeTimesOf } from './active-times.ts'
-import { failedOn, offOf, placeByFleetId, placeOf, statesOn, timelinesOf, upsOn } from './by-subject.ts'
+import { failedOn, offOf, placeByFleetId, placeOf, statesOn, upsOn } from './by-subject.ts'
 import { START_MS } from './has-run.ts'
 
 const startsOn = timelinesOf('unit.detached', placeByFleetId)

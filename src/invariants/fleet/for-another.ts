@@ -5,7 +5,7 @@ import type { MachineId } from '../../history/event.ts'
 import { CLOCK_SLACK_MS, heardBy } from '../history/clock-slack.ts'
 import { eventsOf } from '../history/kinds.ts'
 import { memoised } from '../history/memo.ts'
-import { Timeline } from '../history/timeline.ts'
+import { timelinesBy } from '../history/timelines.ts'
 import type { View } from '../history/view.ts'
 import { shutsOut } from '../rules/ties.ts'
 import { tiesOf } from '../../fleet/manager/read/ties.ts'
@@ -45,10 +45,7 @@ const withRivals = memoised((view) => everyUnitOf(view).filter((unit) => tiesOf(
 
 /** Since when other units of the machine had been stopping, one after the other, as the stop of this one began. */
 function waitedSince(view: View, machine: MachineId, name: string, at: number): number {
-  const ended =
-    stoppingOn(view)
-      .get(machine)
-      ?.between(at - CLOCK_SLACK_MS, at + CLOCK_SLACK_MS) ?? []
+  const ended = stoppingOn(view, machine).between(at - CLOCK_SLACK_MS, at + CLOCK_SLACK_MS)
   const since = Math.min(at, ...Array.from(ended, ({ unit, from }) => (unit === name ? at : from)))
   return since < at - CLOCK_SLACK_MS ? waitedSince(view, machine, name, since) : since
 }
@@ -61,7 +58,12 @@ interface Stopping {
 }
 
 /** Each time that a unit took to stop, by its machine and by when it was over. */
-const stoppingOn = memoised((view): ReadonlyMap<MachineId, Timeline<Stopping>> => {
+const stoppingOn = timelinesBy(
+  (view) => Map.groupBy(stoppingsIn(view), ({ machine }) => machine),
+  ({ until }) => until,
+)
+
+function stoppingsIn(view: View): readonly Stopping[] {
   const began = new Map<string, number>()
   const all: Stopping[] = []
   for (const state of eventsOf(view, 'unit.state')) {
@@ -73,9 +75,8 @@ const stoppingOn = memoised((view): ReadonlyMap<MachineId, Timeline<Stopping>> =
       all.push({ unit, machine, from, until: at })
     }
   }
-  const byMachine = Map.groupBy(all, ({ machine }) => machine)
-  return new Map([...byMachine].map(([machine, some]) => [machine, new Timeline(some, ({ until }) => until)]))
-})
+  return all
+}
 
 /** A unit that had ended shows nothing when it is stopped, and hands the stop on all the same. */
 function wasCalledOff(view: View, names: ReadonlySet<string>, since: number, at: number): boolean {

@@ -3,12 +3,13 @@
 import { conflictBetween } from '../../fleet/x-fleet/conflicts.ts'
 import { nameInfo } from '../../fleet/unit-file/names.ts'
 import type { EventOf, MachineId } from '../../history/event.ts'
-import { byFleetId, joinedOf, offOf, timelinesOf } from './by-subject.ts'
+import { byFleetId, joinedOf, offOf } from './by-subject.ts'
 import { copiesAt, copiesOn, endOf } from './copies.ts'
 import type { Goal } from '../goal.ts'
 import { eventsOf } from '../history/kinds.ts'
 import { fleetIdOf, registryAt, registryDuring } from './registry-history.ts'
 import { Spans } from '../history/spans.ts'
+import { timelinesOf } from '../history/timelines.ts'
 import type { Reboot, View } from '../history/view.ts'
 
 const MINUTE_MS = 60_000

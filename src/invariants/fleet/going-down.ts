@@ -1,12 +1,13 @@
 // Whether a machine is going down: then it stops its units because of that, not because anybody asked for it.
 
 import type { EventOf } from '../../history/event.ts'
-import { byFleetId, offOf, timelinesOf } from './by-subject.ts'
+import { byFleetId, offOf } from './by-subject.ts'
 import { onlyLooks } from '../history/applied.ts'
 import { isCalm } from '../history/calm.ts'
 import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
 import { eventsAmong } from '../history/kinds.ts'
 import { isLeaving } from '../history/leaving.ts'
+import { timelinesOf } from '../history/timelines.ts'
 import type { Reboot, View } from '../history/view.ts'
 
 /** It has begun a reboot, or is off within the time that leaving takes. */

@@ -3,6 +3,7 @@
 
 import { tiesOf } from '../../fleet/manager/read/ties.ts'
 import type { Job, Snapshot } from '../../fleet/snapshot.ts'
+import type { Unit } from '../../fleet/unit.ts'
 import type { EventOf, MachineId } from '../../history/event.ts'
 import { failedOn, fencedOf, offOf, placeOf, statesAt, statesOn, upsOn } from './by-subject.ts'
 import { fleetAtEnd } from './fleet-at-end.ts'
@@ -83,34 +84,50 @@ export function heldBack(view: View, registry: Snapshot, at: number): string | u
   return undefined
 }
 
-/** A service runs that is only to be loaded and that no other unit starts; or what the fence stopped without a process stays so. */
+/** A unit where it is placed, with the last two states that its machine has shown of that file. */
+interface AtRest {
+  readonly job: Job & { readonly unit: Unit }
+  readonly machine: MachineId
+  readonly before: EventOf<'unit.state'> | undefined
+  readonly last: EventOf<'unit.state'>
+}
+
 function notAsAsked(view: View, registry: Snapshot, at: number): string | undefined {
   for (const job of registry.jobs.values()) {
     if (!isToHavePlace(job)) continue
-    const { name, unit, targetState } = job
     for (const machine of placesOf(job, registry).filter((id) => !sharesId(view, id))) {
-      const [before, last] = [...statesOn(view, placeOf({ unit: name, machine })).between(0, at)].slice(-2)
-      if (last?.hash !== unit.hash || offOf(view, machine).hasBetween(last.at, at)) continue
-      if (targetState === 'loaded' && last.active === 'active' && !isStartedByAny(view, name)) {
-        return `${name} runs on ${machine}, and is only to be loaded`
-      }
-      if (
-        targetState !== 'launched' ||
-        name.endsWith('.service') ||
-        before?.active !== 'active' ||
-        last.active !== 'inactive'
-      )
-        continue
-      const isServed = tiesOf(unit).starts.every((other) => registry.jobs.get(other)?.target === machine)
-      const wasFenced = fencedOf(view, machine).hasBetween(last.at - CLOCK_SLACK_MS, last.at + CLOCK_SLACK_MS)
-      // systemd refuses to start a socket whose service runs
-      const wasRefused = failedOn(view, placeOf({ unit: name, machine })).hasBetween(last.at, at)
-      if (isServed && wasFenced && !wasRefused && unit.options.every(({ section }) => section !== 'Unit')) {
-        return `${name} was stopped when ${machine} gave its units up, and not started again`
-      }
+      const [before, last] = [...statesOn(view, placeOf({ unit: job.name, machine })).between(0, at)].slice(-2)
+      if (last?.hash !== job.unit.hash || offOf(view, machine).hasBetween(last.at, at)) continue
+      const atRest = { job, machine, before, last }
+      const wrong = runsUnasked(view, atRest) ?? leftFenced(view, registry, atRest, at)
+      if (wrong !== undefined) return wrong
     }
   }
   return undefined
+}
+
+const runsUnasked = (view: View, { job, machine, last }: AtRest): string | undefined =>
+  job.targetState === 'loaded' && last.active === 'active' && !isStartedByAny(view, job.name)
+    ? `${job.name} runs on ${machine}, and is only to be loaded`
+    : undefined
+
+/** What the fence stopped without a process, as a timer, stays so. */
+function leftFenced(
+  view: View,
+  registry: Snapshot,
+  { job, machine, before, last }: AtRest,
+  at: number,
+): string | undefined {
+  const { name, unit, targetState } = job
+  if (targetState !== 'launched' || name.endsWith('.service')) return undefined
+  if (before?.active !== 'active' || last.active !== 'inactive') return undefined
+  const isServed = tiesOf(unit).starts.every((other) => registry.jobs.get(other)?.target === machine)
+  const wasFenced = fencedOf(view, machine).hasBetween(last.at - CLOCK_SLACK_MS, last.at + CLOCK_SLACK_MS)
+  // systemd refuses to start a socket whose service runs
+  const wasRefused = failedOn(view, placeOf({ unit: name, machine })).hasBetween(last.at, at)
+  return isServed && wasFenced && !wasRefused && unit.options.every(({ section }) => section !== 'Unit')
+    ? `${name} was stopped when ${machine} gave its units up, and not started again`
+    : undefined
 }
 
 /** A name with a specifier of the machine, such as %H, may be any. */

@@ -1,6 +1,6 @@
 import type { MachineId } from '../../history/event.ts'
 import { type Copy, copiesOf, endOf } from './copies.ts'
-import { type EndedSession, endedSessionsIn, mayBeEarly } from './ended-sessions.ts'
+import { endedSessionsIn, mayBeEarly } from './ended-sessions.ts'
 import { placeOf, statesOn } from './by-subject.ts'
 import { goesDown } from './going-down.ts'
 import { isStarved } from '../history/calm.ts'
@@ -9,10 +9,9 @@ import { both, type Counted, each, held, type Invariant, violated } from '../inv
 import { clock } from '../history/clock.ts'
 import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
 import { eventsOf } from '../history/kinds.ts'
-import { memoised } from '../history/memo.ts'
 import { fleetIdOf, registryOf, unitOf } from './registry-history.ts'
 import { movesFrom, stoodStill } from '../history/stood-still.ts'
-import { Timeline } from '../history/timeline.ts'
+import { timelinesBy } from '../history/timelines.ts'
 import type { View } from '../history/view.ts'
 import type { Violation } from '../verdict.ts'
 
@@ -87,12 +86,11 @@ const NEVER_HELD: Held = { at: 0, holder: undefined, event: [] }
 /** When the machine had no claim to what it ran, and could have known; undefined: it always had. */
 function firstWithout(view: View, copy: Copy, id: MachineId): Held | undefined {
   const { machine, unit, up } = copy
-  const history = holdersOf(view).get(unit)
+  const history = holdersOf(view, unit)
   const from = up.at + CLOCK_SLACK_MS
   const until = Math.min(endOf(copy), view.endedAt) - CLOCK_SLACK_MS
-  const atFirst = history?.lastUntil(from) ?? NEVER_HELD
-  const later = history ? [...history.between(from, until)] : []
-  return [atFirst, ...later].find(
+  const atFirst = history.lastUntil(from) ?? NEVER_HELD
+  return [atFirst, ...history.between(from, until)].find(
     ({ holder, at }) => holder !== id && movesFrom(view, [machine], Math.max(from, at)) < until,
   )
 }
@@ -104,7 +102,7 @@ function firstWithout(view: View, copy: Copy, id: MachineId): Held | undefined {
 function outlastsSession(view: View, copy: Copy, id: MachineId): Violation | undefined {
   const { machine, unit, up } = copy
   const until = Math.min(endOf(copy), view.endedAt) - CLOCK_SLACK_MS
-  const ended = [...(endedByMachine(view).get(id)?.between(up.at, until) ?? [])].find(
+  const ended = [...endedOn(view, id).between(up.at, until)].find(
     (session) => movesFrom(view, [machine], session.at) < until && !mayBeEarly(view, session),
   )
   if (ended === undefined || eventsOf(view, 'machine.starved').length > 0) return undefined
@@ -112,26 +110,21 @@ function outlastsSession(view: View, copy: Copy, id: MachineId): Violation | und
   return { says, at: ended.at, events: [up.id, ended.id] }
 }
 
-const endedByMachine = memoised((view): ReadonlyMap<MachineId, Timeline<EndedSession>> => {
-  const groups = Map.groupBy(endedSessionsIn(view), ({ machine }) => machine)
-  return new Map([...groups].map(([id, sessions]) => [id, new Timeline(sessions, ({ at }) => at)]))
-})
+const endedOn = timelinesBy(
+  (view) => Map.groupBy(endedSessionsIn(view), ({ machine }) => machine),
+  ({ at }) => at,
+)
 
-const holdersOf = memoised((view): ReadonlyMap<string, Timeline<Held>> => {
-  const writes = Array.from(registryOf(view), ({ jobs }) => jobs).flat()
-  const claims = Map.groupBy(
-    writes.filter(({ part }) => part === 'job-state'),
-    ({ name }) => name,
-  )
-  const timelines = [...claims].map(([name, changes]): [string, Timeline<Held>] => [
-    name,
-    new Timeline(
-      changes.map(({ event }): Held => {
-        const holder = event.kind === 'store.put' ? event.value : undefined
-        return { at: event.at, holder, event: [event.id] }
-      }),
-      ({ at }) => at,
-    ),
-  ])
-  return new Map(timelines)
-})
+const holdersOf = timelinesBy(
+  (view) => Map.groupBy(claimsIn(view), ({ unit }) => unit),
+  ({ at }) => at,
+)
+
+function* claimsIn(view: View): Generator<Held & { readonly unit: string }> {
+  for (const { jobs } of registryOf(view)) {
+    for (const { name: unit, part, event } of jobs) {
+      if (part !== 'job-state') continue
+      yield { unit, at: event.at, holder: event.kind === 'store.put' ? event.value : undefined, event: [event.id] }
+    }
+  }
+}

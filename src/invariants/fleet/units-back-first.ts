@@ -8,22 +8,13 @@ import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
 import { eventsAmong, eventsOf } from '../history/kinds.ts'
 import { memoised } from '../history/memo.ts'
 import { toldBy } from '../history/told-by.ts'
+import { timelinesOf } from '../history/timelines.ts'
 import type { View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
 import { conditionOf } from '../rules/conditions.ts'
 import { tiesOf } from '../../fleet/manager/read/ties.ts'
 import { hasAllItNeeds } from '../rules/ties.ts'
-import {
-  failedOn,
-  offOf,
-  type OfUnit,
-  placeByFleetId,
-  placeOf,
-  registeredAt,
-  statesOn,
-  timelinesOf,
-  upsOn,
-} from './by-subject.ts'
+import { failedOn, offOf, type OfUnit, placeByFleetId, placeOf, registeredAt, statesOn, upsOn } from './by-subject.ts'
 import { placementsOf } from './placements.ts'
 import { copiesAt } from './copies.ts'
 import { isToHavePlace, surelyHasPlaceFor } from './places.ts'

@@ -1,9 +1,9 @@
 // The boots of each machine that has slots: what was started from where, what had been written there, and what came of it.
 
 import type { EventOf, MachineId } from '../../history/event.ts'
-import { eventsAmong, eventsOf, hasSlots } from './kinds.ts'
+import { eventsAmong, hasSlots } from './kinds.ts'
 import { memoised } from './memo.ts'
-import { Timeline } from './timeline.ts'
+import { machineTimelines } from './timelines.ts'
 import type { View } from './view.ts'
 
 export interface Boot {
@@ -109,9 +109,6 @@ export const runs = ({ event }: Boot): string => `${event.version} from slot ${e
 
 /** When its machine was off next; undefined: never. */
 export const endOf = (view: View, { event }: Boot): EventOf<'machine.off'> | undefined =>
-  offs(view).get(event.machine)?.firstFrom(event.at)
+  offsOf(view, event.machine).firstFrom(event.at)
 
-const offs = memoised((view) => {
-  const byMachine = Map.groupBy(eventsOf(view, 'machine.off'), ({ machine }) => machine)
-  return new Map([...byMachine].map(([machine, events]) => [machine, new Timeline(events, ({ at }) => at)]))
-})
+const offsOf = machineTimelines('machine.off')

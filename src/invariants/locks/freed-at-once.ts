@@ -5,7 +5,7 @@ import { calmBefore, isCalm } from '../history/calm.ts'
 import { clock } from '../history/clock.ts'
 import { configurationsOf, inForce } from '../history/configurations.ts'
 import { eventsOf } from '../history/kinds.ts'
-import { Timeline } from '../history/timeline.ts'
+import { goodBootsOf } from '../history/timelines.ts'
 import type { Version, View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
 import { semaphoresDuring } from './semaphores.ts'
@@ -113,14 +113,8 @@ function hasLeft(view: View, holder: MachineId, { group }: Version, at: number):
 }
 
 function* duesOf(view: View): Generator<Due> {
-  const boots = new Map(
-    [...Map.groupBy(eventsOf(view, 'boot.good'), ({ machine }) => machine)].map(([machine, goods]) => [
-      machine,
-      new Timeline(goods, ({ at }) => at),
-    ]),
-  )
   for (const { holder, taken, freed } of slotsOf(view)) {
-    const good = boots.get(holder)?.firstAfter(taken.event.at)
+    const good = goodBootsOf(view, holder).firstAfter(taken.event.at)
     const soakMs = machineOf(view.topology, holder)?.soakMs ?? 0
     if (good && good.at < freed.event.at) yield { holder, taken, good, freed, soakMs }
   }

@@ -2,10 +2,10 @@ import type { EventOf } from '../../history/event.ts'
 import { FLEETLOCK_HOST } from '../../machine/topology.ts'
 import { type Explanation, explanations } from './explain.ts'
 import { type Invariant, each } from '../invariant.ts'
-import { eventsAmong, eventsOf } from '../history/kinds.ts'
+import { eventsOf } from '../history/kinds.ts'
 import { memoised } from '../history/memo.ts'
 import { clock } from '../history/clock.ts'
-import { Timeline } from '../history/timeline.ts'
+import { machineTimelines, timelinesBy } from '../history/timelines.ts'
 import { type Attempt, grantOf, type Reboot, type View } from '../history/view.ts'
 import { needsLock } from './overlap.ts'
 
@@ -51,14 +51,11 @@ function wasGood(view: View, begun: EventOf<'lock.attempt'>, holder: string): bo
     const { good, ending } = goodMarks(view)
     return (good.get(begun.source) ?? Infinity) < begun.seq && begun.seq < (ending.get(begun.source) ?? Infinity)
   }
-  return turnsOf(view).get(holder)?.lastUntil(begun.at)?.kind === 'boot.good'
+  return turnsOf(view, holder).lastUntil(begun.at)?.kind === 'boot.good'
 }
 
 /** When each machine began a reboot, and when a boot of it was good. */
-const turnsOf = memoised((view) => {
-  const byMachine = Map.groupBy(eventsAmong(view, 'boot.good', 'reboot.started'), ({ machine }) => machine)
-  return new Map([...byMachine].map(([machine, events]) => [machine, new Timeline(events, ({ at }) => at)]))
-})
+const turnsOf = machineTimelines('boot.good', 'reboot.started')
 
 /**
  * Whether the boot gives back what it has taken itself, and has not begun to reboot with it: an operator who reboots it by hand, and is
@@ -82,15 +79,15 @@ function tookItself(view: View, { version }: Explanation, { source, seq }: Event
 }
 
 /** Those that went by a slot, by machine. */
-const rebootsOf = memoised((view) => {
-  const byMachine = Map.groupBy(view.reboots.filter(needsLock), ({ machine }) => machine)
-  return new Map([...byMachine].map(([machine, all]) => [machine, new Timeline(all, ({ started }) => started.at)]))
-})
+const rebootsOf = timelinesBy(
+  (view) => Map.groupBy(view.reboots.filter(needsLock), ({ machine }) => machine),
+  ({ started }) => started.at,
+)
 
 /** The reboot that went by this slot while the release, which was asked for in good time, was still on its way. */
 function overtakenBy(view: View, { version }: Explanation, { begun, ended }: Attempt): Reboot | undefined {
   const { at } = version.event
-  const reboot = rebootsOf(view).get(begun.by)?.lastUntil(at)
+  const reboot = rebootsOf(view, begun.by).lastUntil(at)
   if (reboot?.group !== version.group || (reboot.ended?.at ?? Infinity) <= at) return undefined
   // in containers a write is seen a little after its answer
   const wasOpen = begun.at <= reboot.started.at && !(ended?.outcome === 'ok' && ended.at <= reboot.started.at)

@@ -12,6 +12,7 @@ import { clock } from '../history/clock.ts'
 import { CLOCK_SLACK_MS, heardBy } from '../history/clock-slack.ts'
 import { inForceDuring } from '../history/configurations.ts'
 import { eventsAmong, eventsOf } from '../history/kinds.ts'
+import { machineTimelines } from '../history/timelines.ts'
 import type { Attempt, View } from '../history/view.ts'
 import { type Counted, each, held } from '../invariant.ts'
 import { show } from './explain.ts'
@@ -28,13 +29,13 @@ export const requestsNoted = (view: View): Counted =>
   each(
     requestsIn(view, view.expected.reboots).filter(({ answered }) => answered.detail === JSON.stringify(WILL_REBOOT)),
     ({ machine, askedAt, answered: { at, id } }) => {
-      const isNoted = eventsAmong(view, 'reboot.asked', 'machine.off').some(
-        (event) => event.machine === machine && askedAt - CLOCK_SLACK_MS <= event.at && event.at <= heardBy(view, at),
-      )
+      const isNoted = notesOf(view, machine).hasBetween(askedAt - CLOCK_SLACK_MS, heardBy(view, at))
       const says = `${machine} answered at ${clock(at)} that it will reboot, and took no note of that request.`
       return isNoted ? undefined : { says, at, events: [id] }
     },
   )
+
+const notesOf = machineTimelines('reboot.asked', 'machine.off')
 
 /** A part of refused-when-full.ts: `locksmithctl reboot` makes one attempt, and that succeeds where nothing is in its way. */
 export function operatorsLetIn(view: View): Counted {

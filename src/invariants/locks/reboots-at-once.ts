@@ -6,9 +6,8 @@ import { calmBefore, isCalm, isCalmButForReboots } from '../history/calm.ts'
 import { clock } from '../history/clock.ts'
 import { inForce, inForceDuring } from '../history/configurations.ts'
 import { eventsAmong, eventsOf } from '../history/kinds.ts'
-import { memoised } from '../history/memo.ts'
-import { Timeline } from '../history/timeline.ts'
 import { traceOf } from '../history/traces.ts'
+import { machineTimelines } from '../history/timelines.ts'
 import type { View } from '../history/view.ts'
 import { both, type Counted, each, type Invariant } from '../invariant.ts'
 import { beginsUpdate } from '../updates/begins-update.ts'
@@ -61,14 +60,13 @@ interface Chance {
 }
 
 function* needsOf(view: View, withinMs: number): Generator<Chance> {
-  const ends = endsOf(view)
   /** Until when each machine has a need already: it may be in the middle of a long pause between two tries. */
   const pending = new Map<MachineId, number>()
   for (const need of eventsAmong(view, 'reboot.asked', 'update.installed')) {
     const { machine, at } = need
     const spec = machineOf(view.topology, machine)
     if (!spec) continue
-    const begun = ends.get(machine)?.firstFrom(at)
+    const begun = endsOf(view, machine).firstFrom(at)
     const begunAt = begun?.at ?? Infinity
     const isPending = at <= (pending.get(machine) ?? -1)
     pending.set(machine, begunAt)
@@ -177,10 +175,7 @@ function maySoak(view: View, { id, group, soakMs }: MachineSpec, at: number): bo
 }
 
 /** What ends a need: the reboot itself, or the machine's end. */
-const endsOf = memoised((view) => {
-  const all = Map.groupBy(eventsAmong(view, 'reboot.started', 'machine.off'), ({ machine }) => machine)
-  return new Map([...all].map(([machine, events]) => [machine, new Timeline(events, ({ at }) => at)]))
-})
+const endsOf = machineTimelines('reboot.started', 'machine.off')
 
 /** Whether the machine could have its slot all the time, or had it. One that has a slot already is still at giving that back. */
 function isFree(view: View, machine: MachineId, group: string, from: number, until: number): boolean {

@@ -4,8 +4,8 @@ import { inForce } from '../history/configurations.ts'
 import { clock } from '../history/clock.ts'
 import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
 import { eventsOf } from '../history/kinds.ts'
-import { Timeline } from '../history/timeline.ts'
 import { toldBy } from '../history/told-by.ts'
+import { goodBootsOf } from '../history/timelines.ts'
 import type { View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
 import { type Explanation, explanations } from './explain.ts'
@@ -40,8 +40,6 @@ function* turnsOf(view: View): Generator<Turn> {
   const soaking = view.topology.machines.filter(({ soakMs }) => soakMs !== undefined)
   if (soaking.length === 0) return
   const specs = new Map(soaking.map((spec) => [spec.id, spec]))
-  const goods = Map.groupBy(eventsOf(view, 'boot.good'), ({ machine }) => machine)
-  const boots = new Map([...goods].map(([machine, events]) => [machine, new Timeline(events, ({ at }) => at)]))
   const taken = new Map<string, Explanation>()
   for (const explanation of explanations(view)) {
     const { version, attempt } = explanation
@@ -49,13 +47,14 @@ function* turnsOf(view: View): Generator<Turn> {
     for (const holder of version.added) taken.set(keyOf(holder), explanation)
     for (const holder of version.removed) {
       const [spec, begun] = [specs.get(holder), ownRelease(attempt, holder)]
-      const good = begun && boots.get(holder)?.lastUntil(begun.at)
+      const good = begun && goodBootsOf(view, holder).lastUntil(begun.at)
       const took = taken.get(keyOf(holder))
       if (!spec || !good || !took || took.version.event.at >= good.at) continue
       if (took.attempt?.begun.source === good.source) continue // this boot took it, for a reboot by hand that came to nothing
       const soakMs = inForce(view, spec, begun.at).soakMs ?? 0
       // a server may have been asked for that by an earlier boot, and come to it only now
-      const earlier = toldBy(begun) === FLEETLOCK_HOST ? boots.get(holder)?.between(took.version.event.at, good.at) : []
+      const earlier =
+        toldBy(begun) === FLEETLOCK_HOST ? goodBootsOf(view, holder).between(took.version.event.at, good.at) : []
       yield { holder, soakMs, good: [...(earlier ?? [])].find((each) => lasted(view, each, soakMs)) ?? good, begun }
     }
   }
