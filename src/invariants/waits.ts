@@ -3,6 +3,7 @@
 
 import type { EventOf, MachineId } from '../history/event.ts'
 import { durationToStart } from '../locksmith/window.ts'
+import { isGroupName } from '../locksmith/fleetlock/protocol.ts'
 import { hasFleetLock, type MachineSpec, majorityOf, membersOf, strategyOf } from '../machine/topology.ts'
 import { unlockCommand } from '../machine/unlock-command.ts'
 import { localTime, startOf } from '../machine/window.ts'
@@ -127,9 +128,9 @@ export function forItsServer({ topology }: View, { strategy, group }: MachineSpe
       forGood: false,
     }
   }
-  return group === ''
-    ? { what: 'for the FleetLock server, which takes no group without a name', forGood: false }
-    : undefined
+  if (isGroupName(group)) return undefined
+  const which = group === '' ? 'without a name' : `by the name of "${group}"`
+  return { what: `for the FleetLock server, which takes no group ${which}`, forGood: false }
 }
 
 function forItsLock(view: View, { id, group, ...spec }: MachineSpec): Reason | undefined {

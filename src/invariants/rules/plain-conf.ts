@@ -41,15 +41,18 @@ const KNOWN: ReadonlySet<string> = new Set(['GROUP', 'SERVER', 'REBOOT_STRATEGY'
 /** What Flatcar's manual has people write to switch updates off. */
 const NO_SERVER = 'disabled'
 
+/** A machine need not read more characters than these. */
+const LONGEST = 65_536
+
 /**
  * Undefined: the file is not that plain, and nobody can say. With the line ends of Windows update_engine reads other values,
- * and a byte order mark or a space that is not ASCII belongs to the key.
+ * and a byte order mark or a space belongs to the key or the value that it stands by.
  */
 export function plainConf(text: string): PlainConf | undefined {
-  if (/[^\S \t\n]/.test(text)) return undefined
+  if (text.length > LONGEST || /[^\S \t\n]/.test(text)) return undefined
   const said = new Map<string, string>()
-  for (const line of text.split('\n').map((each) => each.trim())) {
-    if (line === '' || line.startsWith('#')) continue
+  for (const line of text.split('\n')) {
+    if (/^\s*(?:#|$)/.test(line)) continue
     const [, key, value] = /^([A-Z_]+)=([\w.:/-]+)$/.exec(line) ?? []
     if (key === undefined || value === undefined || !KNOWN.has(key) || said.has(key)) return undefined
     said.set(key, value)
