@@ -102,11 +102,13 @@ const PROBED_WITHIN_MS = 10_000
 /**
  * So long after a machine or a member went silent, the others have turned away from it: their connections to it have ended, its
  * sessions have run out, it was given up, and another engine leads.
+ * @param isDeadWorker it sends nothing any more, and nobody has a connection to it
  */
-export function gotOverMs({ callTimeoutMs, electionMs, fleet }: Tuning): number {
+export function gotOverMs({ callTimeoutMs, electionMs, fleet }: Tuning, isDeadWorker = false): number {
   const lifeMs = (seconds = 0): number => 1_000 * Math.max(seconds, leastTtlSeconds(electionMs))
   // who hears no answers sends keep-alives for one lifetime; its lease lasts for another, and it is given up after a third
-  return PROBED_WITHIN_MS + 3 * lifeMs(fleet?.ttlSeconds) + lifeMs(fleet?.engineTtlSeconds) + 4 * callTimeoutMs
+  const unnoticedMs = isDeadWorker ? 0 : PROBED_WITHIN_MS + lifeMs(fleet?.ttlSeconds)
+  return unnoticedMs + 2 * lifeMs(fleet?.ttlSeconds) + lifeMs(fleet?.engineTtlSeconds) + 4 * callTimeoutMs
 }
 
 /** The times of updates. */

@@ -1,3 +1,4 @@
+import { activeTwice } from './active-twice.ts'
 import { containerLeftAsCopy } from './container-left.ts'
 import { type Copy, copiesOf, endOf, groupedBy, pairsOf } from './copies.ts'
 import { held, type Invariant, violated } from '../invariant.ts'
@@ -33,7 +34,7 @@ export const atMostOneCopy: Invariant = {
         })
       }
     }
-    const left = containerLeftAsCopy(view)
+    const left = containerLeftAsCopy(view) ?? activeTwice(view)
     return left ? violated(left) : held(singles.size)
   },
 }

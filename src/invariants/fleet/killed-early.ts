@@ -8,9 +8,10 @@ import type { View } from '../history/view.ts'
 import { type Counted, held, violated } from '../invariant.ts'
 import { fencedOf, placeOf, statesOn } from './by-subject.ts'
 import { copiesOf, KILLED } from './copies.ts'
+import { leasesBefore } from './ended-sessions.ts'
 import { goesDown } from './going-down.ts'
 import { fleetIdOf, sharesId, unitOf } from './registry-history.ts'
-import { isLeftAlone } from './stops.ts'
+import { isLeftAlone, stopTimeoutOf } from './stops.ts'
 
 /** Where anything went on within two lifetimes of a lease, a fence may have done it. */
 export function givenTimeToStop(view: View): Counted {
@@ -25,12 +26,11 @@ export function givenTimeToStop(view: View): Counted {
       ({ sub }) => sub === 'stop-sigterm' || sub === 'stop-sigkill',
     )
     if (asked === undefined) continue
-    const dueAt = asked.at + fleet.stopTimeoutMs
-    if (end.at >= dueAt - Math.min(callTimeoutMs, fleet.stopTimeoutMs / 2)) continue
-    const since = Math.max((view.phases.get('storm')?.at ?? 0) + 1, asked.at - 2_000 * fleet.ttlSeconds)
-    if (!isCalm(view, since, end.at) || goesDown(view, { machine, at: end.at })) continue
+    const limitMs = stopTimeoutOf(view, file)
+    if (end.at >= asked.at + limitMs - Math.min(callTimeoutMs, limitMs / 2)) continue
+    if (!isCalm(view, leasesBefore(view, asked.at), end.at) || goesDown(view, { machine, at: end.at })) continue
     if (fencedOf(view, machine).hasBetween(up.at, heardBy(view, end.at))) continue
-    const says = `${host} killed ${unit} at ${clock(end.at)}, though it had until ${clock(dueAt)} to stop and nothing disturbed the cluster.`
+    const says = `${host} killed ${unit} at ${clock(end.at)}, though it had ${limitMs === Infinity ? 'all the time' : `until ${clock(asked.at + limitMs)}`} to stop and nothing disturbed the cluster.`
     return violated({ says, at: end.at, events: [asked.id, end.id] })
   }
   return held(0)

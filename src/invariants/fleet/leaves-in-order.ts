@@ -1,23 +1,29 @@
 import type { Snapshot } from '../../fleet/snapshot.ts'
 import type { EventOf } from '../../history/event.ts'
+import { isStarved } from '../history/calm.ts'
 import { clock } from '../history/clock.ts'
 import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
-import type { Reboot, View } from '../history/view.ts'
+import type { View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
+import type { Violation } from '../verdict.ts'
 import { offOf } from './by-subject.ts'
-import { copiesAt } from './copies.ts'
-import { isDisturbed } from './going-down.ts'
-import { fleetIdOf, registryAsOf, sharesId } from './registry-history.ts'
+import { copiesAt, type Copy, endOf } from './copies.ts'
+import { type Departure, departuresIn, isDisturbed } from './departures.ts'
+import { everyUnitOf, fleetIdOf, registryAsOf, sharesId, unitOf } from './registry-history.ts'
+import { isPlain } from './stops.ts'
 
-interface Departure {
-  readonly reboot: Reboot
+interface Gone {
+  readonly departure: Departure
   readonly id: string
   readonly off: EventOf<'machine.off'>
 }
 
+/** For its claims, its lead and its session. */
+const CALLS_TO_LEAVE = 4
+
 /**
  * Whoever goes without a word is waited for, and its units with it, until it has been away for two lifetimes of a lease. Judged
- * where nothing but the reboot happened, and every unit has stopped. Source: coreos/fleet #149 (units of a machine that was shut
+ * where nothing but the reboot or the shutdown happened. Source: coreos/fleet #149 (units of a machine that was shut
  * down did not move).
  */
 export const leavesInOrder: Invariant = {
@@ -25,16 +31,31 @@ export const leavesInOrder: Invariant = {
   promise: 'Undisturbed, a machine that reboots by itself has left the registry before it is off, with all its claims.',
   nature: 'safety',
   cases: 'reboot',
-  judge: (view) =>
-    each(departures(view), ({ reboot: { machine, started }, id, off }) => {
-      const left = leftIn(registryAsOf(view, off.at + CLOCK_SLACK_MS), id)
-      if (left === undefined) return undefined
-      return {
-        says: `${machine} was off at ${clock(off.at)}, and ${left} still.`,
-        at: off.at,
-        events: [started.id, off.id],
-      }
-    }),
+  judge: (view) => each(goneUndisturbed(view), (gone) => withoutAWord(view, gone) ?? lingered(view, gone)),
+}
+
+function withoutAWord(view: View, { departure: { machine, started }, id, off }: Gone): Violation | undefined {
+  const left = leftIn(registryAsOf(view, off.at + CLOCK_SLACK_MS), id)
+  if (left === undefined) return undefined
+  return {
+    says: `${machine} was off at ${clock(off.at)}, and ${left} still.`,
+    at: off.at,
+    events: [started.id, off.id],
+  }
+}
+
+/** Its units run nowhere until it has left. Only of plain ones does the world see when they are at rest. */
+function lingered(view: View, { departure: { machine, started }, id, off }: Gone): Violation | undefined {
+  const { fleet, callTimeoutMs } = view.tuning
+  if (fleet === undefined || off.at <= started.at + CALLS_TO_LEAVE * callTimeoutMs) return undefined
+  const lastEnd = Math.max(started.at, ...Array.from(copiesAt(view, machine).around(off.at, started.at), endOf))
+  const killedAt = started.at + fleet.drainMs + fleet.fenceMs
+  const stoppedAt = everyUnitOf(view).every(isPlain) ? Math.min(lastEnd, killedAt) : killedAt
+  const at = stoppedAt + CALLS_TO_LEAVE * callTimeoutMs
+  const left = at < off.at && !isStarved(view, started.at, at) ? leftIn(registryAsOf(view, at), id) : undefined
+  if (left === undefined) return undefined
+  const says = `${machine} had had its time to stop its units at ${clock(stoppedAt)}, and at ${clock(at)} ${left} still.`
+  return { says, at, events: [started.id, off.id] }
 }
 
 /** What the registry still has of the machine, as half a sentence. */
@@ -46,14 +67,20 @@ function leftIn(registry: Snapshot | undefined, id: string): string | undefined 
   return registry.leader?.machine === id ? 'its engine had the lead' : undefined
 }
 
-function* departures(view: View): Generator<Departure> {
-  for (const reboot of view.reboots) {
-    const { machine, started } = reboot
+function* goneUndisturbed(view: View): Generator<Gone> {
+  for (const departure of departuresIn(view)) {
+    const { machine, why, started } = departure
     const id = fleetIdOf(view, machine)
     if (id === undefined || sharesId(view, machine)) continue
     const off = offOf(view, id).firstFrom(started.at)
-    if (off?.why !== 'reboot' || isDisturbed(view, reboot, off.at)) continue
-    if ([...copiesAt(view, machine).around(off.at)].some(({ end }) => end === undefined || end === off)) continue
-    yield { reboot, id, off }
+    if (off?.why !== why || isDisturbed(view, departure, off.at)) continue
+    const left = [...copiesAt(view, machine).around(off.at)].filter(({ end }) => end === undefined || end === off)
+    if (left.every((copy) => endsWhenKilled(view, copy))) yield { departure, id, off }
   }
+}
+
+/** A machine must not leave while another process lives on, as its file may have it (`KillMode=`). */
+function endsWhenKilled(view: View, { unit, up }: Copy): boolean {
+  const file = unitOf(view, unit, up.hash)
+  return file !== undefined && isPlain(file)
 }

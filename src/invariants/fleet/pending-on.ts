@@ -11,6 +11,7 @@ import type { Unit } from '../../fleet/unit.ts'
 import { hasAllItNeeds, onCall, startedWith, withThoseBehind } from '../rules/ties.ts'
 import { areInConflict } from '../rules/units.ts'
 import { isAtRest, isStarting, isStartingOrStopping, isUnusable } from './shown-units.ts'
+import { isPlain } from './stops.ts'
 import type { UnitProcesses } from './unit-processes.ts'
 import type { UnitRecords } from './unit-records.ts'
 
@@ -113,6 +114,8 @@ function pendingFor(
   const { name, hash, requirements } = unit
   if (state === undefined) return `${name} is not loaded on ${id}`
   if (state.hash !== hash) return `${name} is not loaded on ${id} from the file that it has now`
+  if (isAtRest(state) && isPlain(unit) && processes.runs(id, name))
+    return `${name} is said to be ${state.active} on ${id}, and runs`
   if (targetState === 'loaded' && isCalled) return undefined // it comes and goes with others, or whenever its timer says
   if (isCalled && state.active === 'activating' && processes.hasStartedOnce(id, name)) return undefined // so does one that has run
   if (isStartingOrStopping(state)) return `${name} is ${state.active} on ${id}`

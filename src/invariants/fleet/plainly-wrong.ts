@@ -13,7 +13,8 @@ import { cameToRest, type Settling } from '../history/settling.ts'
 import type { View } from '../history/view.ts'
 import { canBeTold, isToHavePlace, surelyHasPlaceFor } from './places.ts'
 import { hasItsMetadata, isReplacedBy } from '../rules/units.ts'
-import { everyUnitOf, heardSince, registryDuring, sharesId, unitOf } from './registry-history.ts'
+import { heardSince, registryDuring, sharesId, unitOf } from './registry-history.ts'
+import { isStartedByAny } from './stops.ts'
 import { wantedOn } from './wanted-on.ts'
 
 /** As half a sentence; undefined: nothing, or the cluster has not come to rest. */
@@ -129,10 +130,6 @@ function leftFenced(
     ? `${name} was stopped when ${machine} gave its units up, and not started again`
     : undefined
 }
-
-/** A name with a specifier of the machine, such as %H, may be any. */
-const isStartedByAny = (view: View, name: string): boolean =>
-  everyUnitOf(view).some((other) => tiesOf(other).starts.some((started) => started === name || started.includes('%')))
 
 /**
  * One that is to run there needed it, from before it failed until then. A unit that its machine stops, by what the registry said a

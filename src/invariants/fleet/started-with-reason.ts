@@ -12,6 +12,7 @@ import { each, type Invariant } from '../invariant.ts'
 import { tiesOf } from '../../fleet/manager/read/ties.ts'
 import { claimsOn, fencedOf, placeOf, statesOn } from './by-subject.ts'
 import { copiesOf, type Copy } from './copies.ts'
+import { leasesBefore } from './ended-sessions.ts'
 import { everyUnitOf, fleetIdOf, heardSince, registryDuring, sharesId, unitOf } from './registry-history.ts'
 import { wantedOn } from './wanted-on.ts'
 
@@ -103,9 +104,10 @@ const ofUntoldFence = (view: View, { ended, again, file }: Rerun): string =>
     ? ''
     : ' An agent that has given its units up meanwhile has to record fleet.fenced.'
 
-/** Its machine has to stop it then, and to start it with the next claim. */
+/** Its machine has to stop it then, and to start it with the next claim. One that it has given back for no reason is no excuse. */
 const lostItsClaim = (view: View, { ended, again, file, id }: Rerun): boolean =>
   !file.requirements.global &&
+  !isCalm(view, leasesBefore(view, ended.up.at), again.up.at) &&
   registryDuring(view, ended.up.at + CLOCK_SLACK_MS, again.up.at).some(({ claims }) => claims.get(file.name) !== id)
 
 /** In all that the machine may have heard since the first start, the unit was not to run there at some time. */

@@ -6,6 +6,7 @@ import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
 import { eventsOf } from '../history/kinds.ts'
 import { toldBy } from '../history/told-by.ts'
 import type { View } from '../history/view.ts'
+import { Settings } from '../../fleet/manager/read/settings.ts'
 import { tiesOf } from '../../fleet/manager/read/ties.ts'
 import { failedOn, offOf, placeOf, statesOn } from './by-subject.ts'
 import { copiesOf, copiesOn, type Copy } from './copies.ts'
@@ -99,9 +100,22 @@ function* untold(view: View, { unit, machine: host, up, end }: Copy): Generator<
 }
 
 /** What makes systemd stop nothing by itself. */
-const HARMLESS: ReadonlySet<string> = new Set(['Description', 'ExecStart', 'Restart'])
+const HARMLESS: ReadonlySet<string> = new Set(['Description', 'ExecStart', 'Restart', 'TimeoutStopSec'])
 
 /** Whether systemd stops the unit only when it is told to. */
-export const isLeftAlone = (view: View, { name: unit, options }: Unit): boolean =>
-  options.every(({ section, name }) => section.startsWith('X-') || HARMLESS.has(name)) &&
-  !everyUnitOf(view).some((other) => tiesOf(other).rivals.includes(unit))
+export const isLeftAlone = (view: View, file: Unit): boolean =>
+  isPlain(file) && !everyUnitOf(view).some((other) => tiesOf(other).rivals.includes(file.name))
+
+/** No more than a process, which is gone when the unit is at rest. */
+export const isPlain = ({ options }: Unit): boolean =>
+  options.every(({ section, name }) => section.startsWith('X-') || HARMLESS.has(name))
+
+/** How long such a unit has to end once it is asked. To systemd 0 is no limit. */
+export function stopTimeoutOf({ tuning }: View, { options }: Unit): number {
+  const own = new Settings(options).span('Service', 'TimeoutStopSec')
+  return own === 0 ? Infinity : (own ?? tuning.fleet?.stopTimeoutMs ?? 0)
+}
+
+/** A name with a specifier of the machine, such as %H, may be any. */
+export const isStartedByAny = (view: View, name: string): boolean =>
+  everyUnitOf(view).some((other) => tiesOf(other).starts.some((started) => started === name || started.includes('%')))

@@ -111,4 +111,4 @@ export const runs = ({ event }: Boot): string => `${event.version} from slot ${e
 export const endOf = (view: View, { event }: Boot): EventOf<'machine.off'> | undefined =>
   offsOf(view, event.machine).firstFrom(event.at)
 
-const offsOf = machineTimelines('machine.off')
+export const offsOf = machineTimelines('machine.off')

@@ -1,6 +1,7 @@
 // When one machine, or one member of the store, was out for so long that the others had to have got over it.
 
 import type { EventOf } from '../../history/event.ts'
+import { membersOf } from '../../machine/topology.ts'
 import { gotOverMs } from '../../machine/tuning.ts'
 import { isCalmButFor } from './calm.ts'
 import type { TakenOut } from './expected.ts'
@@ -15,10 +16,10 @@ export interface Outage extends TakenOut {
 
 /** Those that were seen to take effect, and outlasted the time that it takes to get over one. */
 export function* longOutages(view: View): Generator<Outage> {
-  const overMs = gotOverMs(view.tuning)
   for (const began of eventsOf(view, 'step.applied')) {
     const out = view.expected.outages.get(began.step)
     if (out === undefined) continue
+    const overMs = gotOverMs(view.tuning, out.what === 'machine' && !membersOf(view.topology).includes(out.machine))
     const end = endOf(view, began, out)
     if (end - began.at <= overMs || !wasSeen(view, began.step)) continue
     const isAlone = (from: number, until: number): boolean =>

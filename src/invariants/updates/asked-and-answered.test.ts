@@ -205,6 +205,8 @@ describe('failed-rollout-stopped', () => {
     )
   })
 
-  test('says nothing of a machine that was not the first', () =>
-    expect(violatedBy(later(tried().complete('m0', '1.0.0').grant('m1', '2.0.0').failed('m1')).judged())).toEqual([]))
+  test('says nothing of a machine that was not the first', () => {
+    const first = tried().install('m0', '2.0.0').reboot('m0').boot('m0', 'b', '2.0.0').complete('m0', '2.0.0')
+    expect(violatedBy(later(first.grant('m1', '2.0.0').failed('m1')).judged())).toEqual([])
+  })
 })

@@ -3,7 +3,7 @@ import { startOf } from '../../machine/window.ts'
 import { APP_STATUS } from '../../updates/omaha/codes.ts'
 import type { Catalogue, Group } from '../../updates/rollout/catalogue.ts'
 import type { Instance } from '../../updates/rollout/instance.ts'
-import { type Policy, UNLIMITED } from '../../updates/rollout/policy.ts'
+import type { Policy } from '../../updates/rollout/policy.ts'
 import { clock } from '../history/clock.ts'
 import { eventsAmong, hasSlots } from '../history/kinds.ts'
 import { stoodStill } from '../history/stood-still.ts'
@@ -144,16 +144,26 @@ function inProgressUntil(machine: string, ground: Ground): number | undefined {
 }
 
 /**
- * It only waits for its reboot, a newer release is out, and no policy holds anybody back. The one that it has may be what the newer
+ * It only waits for its reboot, a newer release is out, and the policy has room for one more. The one that it has may be what the newer
  * one mends. Source: flatcar #565.
  */
-function isToBeReplaced(machine: string, { catalogue, group, standing, from }: Ground): boolean {
-  const { updatesEnabled, safeMode, officeHours, maxUpdatesPerPeriod } = group.policy
-  if (!updatesEnabled || safeMode || officeHours || maxUpdatesPerPeriod < UNLIMITED) return false
+function isToBeReplaced(machine: string, ground: Ground): boolean {
+  const { catalogue, group, standing, from } = ground
   const [instance, target] = [standing.instances.get(machine), channelOf(catalogue, group.channel)?.version]
   if (instance?.status !== 'Installed' || !target || (standing.movedAt.get(machine) ?? Infinity) > from) return false
   const next = nextOf({ catalogue, group, target }, instance.version)
-  return next !== undefined && next !== instance.fellBackFrom && newer(next, instance.lastUpdateVersion ?? next)
+  if (next === undefined || next === instance.fellBackFrom) return false
+  return newer(next, instance.lastUpdateVersion ?? next) && hasRoomFor(machine, ground)
+}
+
+/** Its own place in the rollout it takes along, but its grant still counts for the period. */
+function hasRoomFor(machine: string, { catalogue, group, standing, from, until }: Ground): boolean {
+  const { updatesEnabled, officeHours, periodMs } = group.policy
+  if (!updatesEnabled || officeHours) return false
+  const all = [...standing.instances.values()]
+  const max = limitOf(catalogue, group, all, until)
+  const open = all.filter((other) => other.updateInProgress && other.machine !== machine)
+  return open.length < max && nthLast(max, all, periodMs) < from
 }
 
 /** Until when a limit holds if nothing changes; undefined: this reason is none. */

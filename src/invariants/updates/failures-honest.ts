@@ -40,8 +40,8 @@ function hasFailed(trace: readonly MachineEvent[], version: string, until: numbe
       if (isInstalled && event.version !== version) return true
       isInstalled ||= event.version === version // the power may have gone before the engine said so
     } else if (event.kind === 'update.checked') {
-      // What it cannot use it reports as a failure, and what it will not install.
-      const isDeclined = event.version === version && event.why !== undefined && event.why !== GOES_ON
+      // What it cannot use it reports as a failure, and what it will not install. What it has installed it need not install again.
+      const isDeclined = !isInstalled && event.version === version && event.why !== undefined && event.why !== GOES_ON
       if ((event.result === 'invalid' && !isDenial(event.why)) || isDeclined) return true
     } else if (
       event.kind === 'update.failed' ||

@@ -42,12 +42,13 @@ function calledFinished(view: View): Counted {
     }
     const [last, ...others] = written
     if (!last?.instance || others.length > 0) continue
-    const { track, version } = last.instance
-    const hasIt = (one: Instance) =>
-      !one.updateInProgress && one.version === version && one.lastUpdateVersion === version
+    const { track, version, lastCheckAt } = last.instance
+    const isDone = (one: Instance) =>
+      lastCheckAt - one.lastCheckAt >= DAY_MS ||
+      (!one.updateInProgress && one.version === version && one.lastUpdateVersion === version)
     const logged = entriesAt(view, revision).map(({ kind }) => kind)
     if (!logged.includes('update-succeeded') || logged.includes('rollout-finished')) continue
-    if (!isSuccess(last, track, version) || !holdsOfAll(tracks.get(track)?.values() ?? [], hasIt)) continue
+    if (!isSuccess(last, track, version) || !holdsOfAll(tracks.get(track)?.values() ?? [], isDone)) continue
     const says = `Every machine of ${track} had updated to ${version} at ${clock(last.event.at)}, and the rollout was not called finished.`
     return violated({ says, at: last.event.at, events: [last.event.id] })
   }

@@ -23,7 +23,7 @@ export const instancesOf = memoised((view: View): readonly InstanceVersion[] => 
     .filter(({ key }) => key.startsWith(INSTANCES_PREFIX))
     .map((event) => {
       const previous = last.get(event.key)
-      const instance = event.kind === 'store.put' ? readable(event) : undefined
+      const instance = event.kind === 'store.put' ? withItsGrant(readable(event), previous) : undefined
       last.set(event.key, instance)
       return { revision: event.revision, event, instance, previous }
     })
@@ -43,6 +43,13 @@ function readable({ key, value }: EventOf<'store.put'>): Instance | undefined {
     if (error instanceof InstanceCorrupt) return undefined
     throw error
   }
+}
+
+/** A grant counts for its period, whatever comes of it: also where the server forgets when it was made. */
+function withItsGrant(instance: Instance | undefined, previous: Instance | undefined): Instance | undefined {
+  if (instance === undefined || instance.grantedAt !== undefined || previous?.grantedAt === undefined) return instance
+  const isOfIt = instance.lastUpdateVersion === previous.lastUpdateVersion
+  return isOfIt ? { ...instance, grantedAt: previous.grantedAt } : instance
 }
 
 /** From its grant on a machine takes a place in the rollout, until it runs the release or that has failed. */

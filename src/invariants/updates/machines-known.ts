@@ -14,6 +14,7 @@ import { Timeline } from '../history/timeline.ts'
 import { traceOf } from '../history/traces.ts'
 import type { View } from '../history/view.ts'
 import { both, each, type Invariant } from '../invariant.ts'
+import { grantsEndWithReason } from './grants-end.ts'
 import { installsHeard } from './install-heard.ts'
 import { type InstanceVersion, instancesOf } from './instances.ts'
 
@@ -43,7 +44,10 @@ export const machinesKnown: Invariant = {
       const wrong = mistaken(view, checked, versions)
       return wrong && { says: `${asked} ${wrong.says}.`, at, events: [wrong.event.id, id] }
     })
-    return both(answers, () => installsHeard(view))
+    return both(
+      both(answers, () => installsHeard(view)),
+      () => grantsEndWithReason(view),
+    )
   },
 }
 

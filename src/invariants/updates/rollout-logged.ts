@@ -2,8 +2,11 @@ import type { Instance, Status } from '../../updates/rollout/instance.ts'
 import { clock } from '../history/clock.ts'
 import type { View } from '../history/view.ts'
 import { both, type Counted, each, held, type Invariant, violated } from '../invariant.ts'
+import { groupOf } from '../rules/catalogue.ts'
+import type { Violation } from '../verdict.ts'
 import { grantsOf, instancesOf, isGrant } from './instances.ts'
 import { entriesAt, entriesOf, type Entry } from './log-entries.ts'
+import { catalogueAt, cataloguesOf } from './releases.ts'
 
 /**
  * Whoever asks why a rollout stands goes by its log. An entry is written together with what it tells of. Source: nebraska,
@@ -14,7 +17,11 @@ export const rolloutLogged: Invariant = {
   promise: 'The log of a rollout tells of each update that was granted, has succeeded or has failed.',
   nature: 'safety',
   cases: 'update step',
-  judge: (view) => both(stepsLogged(view), () => nothingMadeUp(view)),
+  judge: (view) =>
+    both(stepsLogged(view), () => {
+      const wrong = madeUp(view) ?? overwritten(view) ?? stopUntold(view)
+      return wrong ? violated(wrong) : held(0)
+    }),
 }
 
 const stepsLogged = (view: View): Counted =>
@@ -30,7 +37,7 @@ const stepsLogged = (view: View): Counted =>
   })
 
 /** A machine succeeds only in what it was granted. */
-function nothingMadeUp(view: View): Counted {
+function madeUp(view: View): Violation | undefined {
   for (const { kind, machine = '', version, event } of [...entriesOf(view).values()].flat()) {
     if (kind !== 'update-succeeded' || typeof version !== 'string') continue
     if (
@@ -40,9 +47,37 @@ function nothingMadeUp(view: View): Counted {
     )
       continue
     const says = `The log says at ${clock(event.at)} that ${machine} has updated to ${version}, which it was never granted.`
-    return violated({ says, at: event.at, events: [event.id] })
+    return { says, at: event.at, events: [event.id] }
   }
-  return held(0)
+  return undefined
+}
+
+function overwritten(view: View): Violation | undefined {
+  const written = new Map<string, Entry>()
+  for (const entry of [...entriesOf(view).values()].flat()) {
+    const { key, at, id } = entry.event
+    const before = written.get(key)
+    written.set(key, entry)
+    if (before === undefined || (before.kind === entry.kind && before.machine === entry.machine)) continue
+    const says = `The log lost its '${before.kind}' of ${before.machine} at ${clock(at)}: another entry was written in its place.`
+    return { says, at, events: [before.event.id, id] }
+  }
+  return undefined
+}
+
+/** A stop that is stored together with the record of a machine is no operator's. */
+function stopUntold(view: View): Violation | undefined {
+  for (const { catalogue, revision, event } of cataloguesOf(view)) {
+    const before = catalogueAt(view, revision - 1)
+    const stopped = catalogue?.groups.find(
+      ({ track, policy }) => !policy.updatesEnabled && before && groupOf(before, track)?.policy.updatesEnabled,
+    )
+    if (!event || !stopped || !instancesOf(view).some((known) => known.revision === revision)) continue
+    if (entriesAt(view, revision).some(({ kind }) => kind === 'rollout-stopped')) continue
+    const says = `The server disabled the updates of ${stopped.track} at ${clock(event.at)}, and its log has no 'rollout-stopped' (revision ${revision}).`
+    return { says, at: event.at, events: [event.id] }
+  }
+  return undefined
 }
 
 /** What the log calls it when a machine has come to this status. Who is given what it was granted before has no new grant. */

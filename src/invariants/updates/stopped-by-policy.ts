@@ -6,9 +6,9 @@ import { eventsOf } from '../history/kinds.ts'
 import { clock } from '../history/clock.ts'
 import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
 import { groupOf } from '../rules/catalogue.ts'
-import { instancesOf } from './instances.ts'
+import { type InstanceVersion, instancesOf } from './instances.ts'
 import { catalogueAt, cataloguesOf } from './releases.ts'
-import { isFailure, limitOf, othersTried } from './tries.ts'
+import { isCountedAsFailed, isFailure, limitOf, othersTried } from './tries.ts'
 import type { View } from '../history/view.ts'
 
 /** Source: coreroller #6 (a group was disabled after failures although its safe mode was off). */
@@ -25,11 +25,10 @@ export const stoppedByPolicy: Invariant = {
         return { says, at: event.at, events: [event.id] }
       }
       if (policy === undefined || (policy.safeMode && ranOutOfTime(view, event, revision))) return undefined
-      const stopsAtFirst = policy.disableUpdatesOnFailedRollout
-      if (stopsAtFirst && !failedAfterOthers(view, event, revision)) return undefined
-      const allows = stopsAtFirst
-        ? 'other machines had tried the release before'
+      const allows = policy.disableUpdatesOnFailedRollout
+        ? noFirstFailure(view, event, revision)
         : 'its policy lets a failed rollout go on'
+      if (allows === undefined) return undefined
       const safe = policy.safeMode
         ? 'fewer machines had run out of time than may update at once'
         : 'the group is not in safe mode'
@@ -59,6 +58,15 @@ function ranOutOfTime(view: View, { track, at }: EventOf<'rollout.stopped'>, rev
     )
     return records.length === 0 || late.length >= limitOf(catalogue, group, instances, now)
   })
+}
+
+/** As half a sentence; undefined: the first machine to try a release may have failed. A server that keeps no records is believed. */
+function noFirstFailure(view: View, stopped: EventOf<'rollout.stopped'>, revision: number): string | undefined {
+  if (failedAfterOthers(view, stopped, revision)) return 'other machines had tried the release before'
+  const records = instancesOf(view).filter((known) => known.revision <= revision)
+  const hasFailed = ({ instance, revision: written }: InstanceVersion): boolean =>
+    instance?.track === stopped.track && isCountedAsFailed(view, instance, written)
+  return records.length === 0 || records.some(hasFailed) ? undefined : 'no update had failed'
 }
 
 /** Machines failed as the group was stopped, or within a call before, and none of them was the first to try its release. */

@@ -2,12 +2,19 @@
 
 import type { Catalogue, Group } from '../../updates/rollout/catalogue.ts'
 import type { Instance } from '../../updates/rollout/instance.ts'
+import type { View } from '../history/view.ts'
 import { channelOf } from '../rules/catalogue.ts'
+import { entriesAt } from './log-entries.ts'
 
 export const isFailure = (instance: Instance, previous: Instance | undefined): boolean =>
   instance.status === 'Error' &&
   previous?.updateInProgress === true &&
   previous.lastUpdateVersion === instance.lastUpdateVersion
+
+/** In the write of that revision. A check that comes with the report may change the status again, and then only the log tells. */
+export const isCountedAsFailed = (view: View, { status, machine }: Instance, revision: number): boolean =>
+  status === 'Error' ||
+  entriesAt(view, revision).some((entry) => entry.kind === 'update-failed' && entry.machine === machine)
 
 export function othersTried(
   instances: Iterable<Instance | undefined>,

@@ -34,6 +34,7 @@ export class Story {
   readonly #boots = new Map<MachineId, number>()
   readonly #running = new Map<MachineId, { slot: SlotName; version: string }>()
   readonly #instances = new Map<string, Instance>()
+  #entries = 0
 
   /** Machines m0, m1 … on alpha, which reboot under no lock; each boots well, and then the storm begins. */
   constructor(machines = 3, more: Partial<MachineSpec> = {}) {
@@ -154,7 +155,7 @@ export class Story {
   /** An entry that was written together with what was written last. */
   #log(track: string, entry: object): void {
     const { at, revision } = this
-    const key = activityKey(track, revision)
+    const key = activityKey(track, ++this.#entries)
     this.say('log', { kind: 'store.put', key, value: JSON.stringify(entry), revision })
     this.at = at
   }
