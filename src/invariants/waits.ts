@@ -4,7 +4,7 @@
 import type { EventOf, MachineId } from '../history/event.ts'
 import { durationToStart } from '../locksmith/window.ts'
 import { isGroupName } from '../locksmith/fleetlock/protocol.ts'
-import { hasFleetLock, type MachineSpec, majorityOf, membersOf, strategyOf } from '../machine/topology.ts'
+import { hasFleetLock, type MachineSpec, majorityOf, membersOf } from '../machine/topology.ts'
 import { unlockCommand } from '../machine/unlock-command.ts'
 import { localTime, startOf } from '../machine/window.ts'
 import { bootedWell } from './history/booted-well.ts'
@@ -18,6 +18,7 @@ import { toldBy } from './history/told-by.ts'
 import { traceOf } from './history/traces.ts'
 import type { Wait } from './verdict.ts'
 import type { View } from './history/view.ts'
+import { strategyMeant } from './rules/strategy.ts'
 import { awaitedRelease, stillBehind } from './locks/order.ts'
 import { hoursWords, windowIn } from './locks/windows.ts'
 
@@ -61,7 +62,7 @@ export const waitOf = (view: View, machine: MachineId): Wait | undefined =>
 function reasonOf(view: View, spec: MachineSpec): Reason | undefined {
   if (goneIn(view).has(spec.id)) return undefined
   if (bootedWell(view, spec.id) === undefined) return toComeUp(view, spec)
-  if (strategyOf(spec) === 'off' || pendingReboot(view, spec.id) === undefined) return undefined
+  if (strategyMeant(spec) === 'off' || pendingReboot(view, spec.id) === undefined) return undefined
   return (
     forItsWindow(view, spec) ??
     forThoseBefore(view, spec) ??
@@ -134,7 +135,7 @@ export function forItsServer({ topology }: View, { strategy, group }: MachineSpe
 }
 
 function forItsLock(view: View, { id, group, ...spec }: MachineSpec): Reason | undefined {
-  if (strategyOf({ id, group, ...spec }) === 'reboot') return undefined
+  if (strategyMeant(spec) === 'reboot') return undefined
   if (!hasQuorum(view)) return { what: 'for the store, which has no majority', forGood: isStoreLost(view) }
   const last = view.versions.get(group)?.at(-1)
   const semaphore = last?.semaphore

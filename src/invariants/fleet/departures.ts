@@ -1,12 +1,13 @@
 // When machines went down in order: for a reboot that they chose, or because they were told to shut down.
 
 import type { Event, MachineId } from '../../history/event.ts'
-import { appliedOf, onlyLooks } from '../history/applied.ts'
+import { answersOf, appliedOf, onlyLooks } from '../history/applied.ts'
 import { offsOf } from '../history/boots.ts'
 import { isCalm } from '../history/calm.ts'
 import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
 import { eventsAmong } from '../history/kinds.ts'
 import { leavesFrom } from '../history/leaving.ts'
+import { machineTimelines } from '../history/timelines.ts'
 import type { View } from '../history/view.ts'
 
 export interface Departure {
@@ -21,9 +22,14 @@ export function* departuresIn(view: View): Generator<Departure> {
   for (const { machine, started } of view.reboots) yield { machine, why: 'reboot', started }
   for (const [step, machine] of view.expected.removes) {
     const started = appliedOf(view).get(step)
-    if (started) yield { machine, why: 'shutdown', started }
+    // one that is off or going down already does not hear it, or refuses
+    if (started === undefined || answersOf(view).get(step)?.outcome === 'fail') continue
+    if (powerOf(view, machine).firstFrom(started.at)?.kind !== 'machine.off') continue
+    if (offsOf(view, machine).firstFrom(started.at)?.why === 'shutdown') yield { machine, why: 'shutdown', started }
   }
 }
+
+const powerOf = machineTimelines('boot.started', 'machine.off')
 
 const MAY_DISTURB = [
   'step.applied',

@@ -27,7 +27,7 @@ export function givenTimeToStop(view: View): Counted {
     )
     if (asked === undefined) continue
     const limitMs = stopTimeoutOf(view, file)
-    if (end.at >= asked.at + limitMs - Math.min(callTimeoutMs, limitMs / 2)) continue
+    if (end.at >= asked.at + limitMs - Math.min(callTimeoutMs, fleet.stopTimeoutMs / 2)) continue
     if (!isCalm(view, leasesBefore(view, asked.at), end.at) || goesDown(view, { machine, at: end.at })) continue
     if (fencedOf(view, machine).hasBetween(up.at, heardBy(view, end.at))) continue
     const says = `${host} killed ${unit} at ${clock(end.at)}, though it had ${limitMs === Infinity ? 'all the time' : `until ${clock(asked.at + limitMs)}`} to stop and nothing disturbed the cluster.`

@@ -3,10 +3,11 @@ import type { EventOf } from '../../history/event.ts'
 import { isStarved } from '../history/calm.ts'
 import { clock } from '../history/clock.ts'
 import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
+import { timelinesOf } from '../history/timelines.ts'
 import type { View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
 import type { Violation } from '../verdict.ts'
-import { offOf } from './by-subject.ts'
+import { offOf, statesAt } from './by-subject.ts'
 import { copiesAt, type Copy, endOf } from './copies.ts'
 import { type Departure, departuresIn, isDisturbed } from './departures.ts'
 import { everyUnitOf, fleetIdOf, registryAsOf, sharesId, unitOf } from './registry-history.ts'
@@ -18,7 +19,7 @@ interface Gone {
   readonly off: EventOf<'machine.off'>
 }
 
-/** For its claims, its lead and its session. */
+/** For a claim, its lead and its session. */
 const CALLS_TO_LEAVE = 4
 
 /**
@@ -48,10 +49,12 @@ function withoutAWord(view: View, { departure: { machine, started }, id, off }: 
 function lingered(view: View, { departure: { machine, started }, id, off }: Gone): Violation | undefined {
   const { fleet, callTimeoutMs } = view.tuning
   if (fleet === undefined || off.at <= started.at + CALLS_TO_LEAVE * callTimeoutMs) return undefined
-  const lastEnd = Math.max(started.at, ...Array.from(copiesAt(view, machine).around(off.at, started.at), endOf))
+  const ends = Array.from(copiesAt(view, machine).around(off.at, started.at), endOf)
+  const lastEnd = Math.max(started.at, ...ends, statesAt(view, id).lastUntil(off.at)?.at ?? 0)
   const killedAt = started.at + fleet.drainMs + fleet.fenceMs
   const stoppedAt = everyUnitOf(view).every(isPlain) ? Math.min(lastEnd, killedAt) : killedAt
-  const at = stoppedAt + CALLS_TO_LEAVE * callTimeoutMs
+  // each claim takes a call of its own
+  const at = Math.max(stoppedAt, unclaimedBy(view, id).lastUntil(off.at)?.at ?? 0) + CALLS_TO_LEAVE * callTimeoutMs
   const left = at < off.at && !isStarved(view, started.at, at) ? leftIn(registryAsOf(view, at), id) : undefined
   if (left === undefined) return undefined
   const says = `${machine} had had its time to stop its units at ${clock(stoppedAt)}, and at ${clock(at)} ${left} still.`
@@ -66,6 +69,8 @@ function leftIn(registry: Snapshot | undefined, id: string): string | undefined 
   if (claimed !== undefined) return `it held the claim of ${claimed}`
   return registry.leader?.machine === id ? 'its engine had the lead' : undefined
 }
+
+const unclaimedBy = timelinesOf('unit.unclaimed', ({ machine }) => machine)
 
 function* goneUndisturbed(view: View): Generator<Gone> {
   for (const departure of departuresIn(view)) {

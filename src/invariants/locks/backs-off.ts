@@ -1,9 +1,12 @@
 import type { EventOf } from '../../history/event.ts'
+import { FLEETLOCK_HOST } from '../../machine/topology.ts'
 import type { Tuning } from '../../machine/tuning.ts'
 import { type Counted, type Invariant, each } from '../invariant.ts'
 import { eventsAmong } from '../history/kinds.ts'
 import { onlyLooks } from '../history/applied.ts'
 import { clock } from '../history/clock.ts'
+import { lateCalls } from '../history/late-calls.ts'
+import { toldBy } from '../history/told-by.ts'
 import type { View } from '../history/view.ts'
 import { onSameCases } from './same-cases.ts'
 
@@ -64,13 +67,19 @@ function* rowsOf(view: View): Generator<readonly InVain[]> {
   const rows = new Map<string, readonly InVain[]>()
   for (const event of eventsAmong(view, 'lock.busy', ...ITS_OWN_NEWS, ...STEPS)) {
     if (onlyLooks(view, event)) continue
-    if (event.kind === 'lock.busy' && isOwn(event)) {
-      const row = [...(rows.get(event.source) ?? []), event].slice(-IN_A_ROW)
-      rows.set(event.source, row)
-      if (row.length === IN_A_ROW) yield row
+    if (event.kind === 'lock.busy' && (isOwn(event) || toldBy(event) === FLEETLOCK_HOST)) {
+      const row = [...(rows.get(event.by) ?? []), event].slice(-IN_A_ROW)
+      rows.set(event.by, row)
+      if (row.length === IN_A_ROW && (row.every(isOwn) || isAsSent(view, row))) yield row
     } else if (event.source === 'conductor') rows.clear()
-    else rows.delete(event.source)
+    else rows.delete('by' in event ? event.by : toldBy(event))
   }
+}
+
+/** A FleetLock server tells of requests as they come, and a fault may have held them up. */
+function isAsSent(view: View, row: readonly InVain[]): boolean {
+  const [first, last] = [row[0] as InVain, row.at(-1) as InVain]
+  return lateCalls(view, last.by, first.at - view.tuning.callTimeoutMs, last.at).length === 0
 }
 
 const ITS_OWN_NEWS = [

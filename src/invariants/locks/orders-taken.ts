@@ -17,6 +17,7 @@ import type { Attempt, View } from '../history/view.ts'
 import { type Counted, each, held } from '../invariant.ts'
 import { show } from './explain.ts'
 import { semaphoresDuring } from './semaphores.ts'
+import { mayHaveBeenOpen } from './windows.ts'
 
 interface Request {
   readonly machine: MachineId
@@ -27,13 +28,28 @@ interface Request {
 /** A part of reboots-at-once.ts. What a machine says last before its power goes may be lost. */
 export const requestsNoted = (view: View): Counted =>
   each(
-    requestsIn(view, view.expected.reboots).filter(({ answered }) => answered.detail === JSON.stringify(WILL_REBOOT)),
-    ({ machine, askedAt, answered: { at, id } }) => {
+    requestsIn(view, view.expected.reboots).filter((request) => saysYes(request) || mustSayYes(view, request)),
+    (request) => {
+      const {
+        machine,
+        askedAt,
+        answered: { at, id, detail },
+      } = request
       const isNoted = notesOf(view, machine).hasBetween(askedAt - CLOCK_SLACK_MS, heardBy(view, at))
-      const says = `${machine} answered at ${clock(at)} that it will reboot, and took no note of that request.`
+      const says = `${machine} answered at ${clock(at)} ${saysYes(request) ? 'that it will reboot' : `with ${detail}`}, and took no note of that request.`
       return isNoted ? undefined : { says, at, events: [id] }
     },
   )
+
+const saysYes = ({ answered }: Request): boolean => answered.detail === JSON.stringify(WILL_REBOOT)
+
+/** Nothing disturbs it, and it is not one that only operators reboot. */
+function mustSayYes(view: View, { machine, askedAt, answered }: Request): boolean {
+  const spec = machineOf(view.topology, machine)
+  const [from, until] = [askedAt - view.tuning.callTimeoutMs, heardBy(view, answered.at)]
+  if (spec === undefined || answered.outcome !== 'ok' || !isCalm(view, from, until)) return false
+  return inForceDuring(view, spec, from, until).every(({ configured }) => configured.strategy !== 'off')
+}
 
 const notesOf = machineTimelines('reboot.asked', 'machine.off')
 
@@ -56,7 +72,8 @@ function freeFor(view: View, { machine, askedAt, answered }: Request): Semaphore
   const [from, until] = [askedAt - inFlightMs(view.tuning), heardBy(view, answered.at)]
   if (spec === undefined || !isCalm(view, from, until)) return undefined
   const own = eventsAmong(view, 'boot.started', 'reboot.asked').filter((event) => event.machine === machine)
-  if (own.findLast(({ at }) => at <= until)?.kind !== 'boot.started') return undefined
+  const needsReboot = own.findLast(({ at }) => at <= until)?.kind !== 'boot.started'
+  if (needsReboot && mayHaveBeenOpen(view, spec, until, until - from)) return undefined
   const configured = inForceDuring(view, spec, from, until).map((each) => each.configured)
   if (configured.length > 1 || [spec, ...configured].some(({ strategy }) => strategy === 'fleetlock')) return undefined
   const group = configured[0]?.group ?? spec.group

@@ -1,6 +1,6 @@
 import type { EventOf, MachineId } from '../../history/event.ts'
 import type { Semaphore } from '../../locksmith/semaphore.ts'
-import { machineOf, type MachineSpec, strategyOf, hasFleetLock } from '../../machine/topology.ts'
+import { machineOf, type MachineSpec, hasFleetLock } from '../../machine/topology.ts'
 import { hasHours } from '../../machine/window.ts'
 import { calmBefore, isCalm, isCalmButForReboots } from '../history/calm.ts'
 import { clock } from '../history/clock.ts'
@@ -9,6 +9,7 @@ import { eventsAmong, eventsOf } from '../history/kinds.ts'
 import { traceOf } from '../history/traces.ts'
 import { machineTimelines } from '../history/timelines.ts'
 import type { View } from '../history/view.ts'
+import { strategyMeant } from '../rules/strategy.ts'
 import { both, type Counted, each, type Invariant } from '../invariant.ts'
 import { beginsUpdate } from '../updates/begins-update.ts'
 import { forItsServer, needWords, type RebootNeed } from '../waits.ts'
@@ -31,18 +32,24 @@ export const rebootsAtOnce: Invariant = {
 
 function needsMet(view: View): Counted {
   const withinMs = patienceMs(view)
-  return each(needsOf(view, withinMs), ({ need, group, from, begunAt, isOpening }) => {
+  return each(needsOf(view, withinMs), ({ need, group, from, begunAt, isOpening, takesNoLock }) => {
     if (begunAt <= from + withinMs) return undefined
     const opened = isOpening ? `its window had opened at ${clock(from)}, ` : ''
-    const holders = semaphoresDuring(view, group, from, from + withinMs).at(-1)?.holders ?? []
-    const free = holders.length === 0 ? 'the lock was free' : 'a slot was free'
-    const lock = holders.includes(need.machine) ? 'it held a slot' : free
+    const lock = takesNoLock
+      ? 'it needs no lock'
+      : roomFor(need.machine, semaphoresDuring(view, group, from, from + withinMs).at(-1))
     return {
       says: `${need.machine} ${needWords(need)} at ${clock(need.at)}, and had not begun to reboot at ${clock(from + withinMs)}, though ${opened}${lock} and nothing disturbed the cluster.`,
       at: from + withinMs,
       events: [need.id],
     }
   })
+}
+
+function roomFor(machine: MachineId, semaphore: Semaphore | undefined): string {
+  const holders = semaphore?.holders ?? []
+  if (holders.includes(machine)) return 'it held a slot'
+  return holders.length === 0 ? 'the lock was free' : 'a slot was free'
 }
 
 /** One attempt that loses its race, and one that does not. With FleetLock a request that was given up is waited out first. */
@@ -56,6 +63,7 @@ interface Chance {
   readonly from: number
   /** That is when its window opened. */
   readonly isOpening?: boolean
+  readonly takesNoLock?: boolean
   readonly begunAt: number
 }
 
@@ -78,7 +86,7 @@ function* needsOf(view: View, withinMs: number): Generator<Chance> {
     const now = inForce(view, spec, until)
     const { strategy, group } = now
     if (
-      strategyOf({ ...spec, strategy }) === 'off' ||
+      strategyMeant({ ...spec, strategy }) === 'off' ||
       forItsServer(view, now) !== undefined ||
       maySoak(view, now, from) ||
       begun?.kind === 'machine.off'
@@ -86,11 +94,15 @@ function* needsOf(view: View, withinMs: number): Generator<Chance> {
       continue
     const late = waits ? undefined : afterTrouble(view, spec, need, begunAt, withinMs)
     if (late) yield late
-    if (now.after !== undefined || !isFree(view, spec.id, group, from, Math.min(until, begunAt))) continue
+    const takesNoLock = inForceDuring(view, spec, at, until).every(
+      ({ configured }) => strategyMeant(configured) === 'reboot',
+    )
+    if (now.after !== undefined || !(takesNoLock || isFree(view, spec.id, group, from, Math.min(until, begunAt))))
+      continue
     if (begunAt > until && mayBackOff(view, now, need, from)) continue
     // its reboot is the first thing that disturbs the cluster
     if (begunAt <= until || isUndisturbed(view, machine, from, until))
-      yield { need, group, from, begunAt, isOpening: from > at }
+      yield { need, group, from, begunAt, isOpening: from > at, takesNoLock }
   }
 }
 

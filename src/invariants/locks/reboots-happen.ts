@@ -1,5 +1,5 @@
 import type { MachineId } from '../../history/event.ts'
-import { type MachineSpec, strategyOf } from '../../machine/topology.ts'
+import type { MachineSpec } from '../../machine/topology.ts'
 import { hasHours, startOf } from '../../machine/window.ts'
 import { bootedWell } from '../history/booted-well.ts'
 import { configurationsOf, inForce } from '../history/configurations.ts'
@@ -9,6 +9,7 @@ import { hasQuorum } from '../history/quorum.ts'
 import { toleratedMs, settlingOf, UNSETTLED } from '../history/settling.ts'
 import { traceOf } from '../history/traces.ts'
 import type { View } from '../history/view.ts'
+import { strategyMeant } from '../rules/strategy.ts'
 import { longestOpen } from '../rules/hours.ts'
 import { forItsServer, needWords, pendingReboot, stillOpen, waitOf, waitsOf } from '../waits.ts'
 import { withLastRefusal } from './last-refusal.ts'
@@ -33,7 +34,7 @@ export const rebootsHappen: Invariant = {
     let met = 0
     for (const machine of view.topology.machines) {
       const spec = inForce(view, machine)
-      if (strategyOf(spec) === 'off') continue
+      if (strategyMeant(spec) === 'off') continue
       met += metBy(view, spec.id)
       const need = pendingReboot(view, spec.id)
       const goodSince = bootedWell(view, spec.id)
@@ -77,7 +78,7 @@ function metBy(view: View, machine: MachineId): number {
 
 /** Since when the lock can be had; undefined: somebody holds it, the document is broken, or there is nobody to ask. */
 function lockFreeSince(view: View, spec: MachineSpec): number | undefined {
-  if (strategyOf(spec) === 'reboot') return 0
+  if (strategyMeant(spec) === 'reboot') return 0
   if (!hasQuorum(view) || forItsServer(view, spec) !== undefined) return undefined
   const last = view.versions.get(spec.group)?.at(-1)
   if (last === undefined) return 0

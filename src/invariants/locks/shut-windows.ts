@@ -3,11 +3,12 @@
 import type { MachineId } from '../../history/event.ts'
 import { durationToStart } from '../../locksmith/window.ts'
 import { BY_OPERATOR } from '../../machine/reboot.ts'
-import { type MachineSpec, strategyOf } from '../../machine/topology.ts'
+import type { MachineSpec } from '../../machine/topology.ts'
 import { hasHours, startOf } from '../../machine/window.ts'
 import { configurationsOf, inForce } from '../history/configurations.ts'
 import { memoised } from '../history/memo.ts'
 import type { View } from '../history/view.ts'
+import { strategyMeant } from '../rules/strategy.ts'
 import { hoursWords, windowIn } from './windows.ts'
 
 /** Half a sentence for each window that never opened while machines went by it. */
@@ -15,7 +16,7 @@ export const shutWindows = memoised((view): readonly string[] => {
   const machines = new Map<string, MachineId[]>()
   for (const delivered of view.topology.machines) {
     const spec = inForce(view, delivered)
-    if (!hasHours(spec) || strategyOf(spec) === 'off' || delivered.spare === true) continue
+    if (!hasHours(spec) || strategyMeant(spec) === 'off' || delivered.spare === true) continue
     const words = hoursWords(spec)
     if (!wasOpen(view, spec, firstInForce(view, delivered, words))) {
       machines.set(words, [...(machines.get(words) ?? []), spec.id])

@@ -5,11 +5,13 @@ import { eventsAmong, hasSlots } from '../history/kinds.ts'
 import { isCalm } from '../history/calm.ts'
 import { clock } from '../history/clock.ts'
 import { CLOCK_SLACK_MS, heardBy } from '../history/clock-slack.ts'
+import { configurationsOf } from '../history/configurations.ts'
 import type { View } from '../history/view.ts'
 import type { Violation } from '../verdict.ts'
 import { declinesTold } from './declines-told.ts'
 import { grantsOf, instancesOf, isGrant } from './instances.ts'
 import { reportCameLate } from './late-reports.ts'
+import { failuresToldAtOnce } from './told-at-once.ts'
 
 type Failed = EventOf<'update.failed'> | EventOf<'update.refused'>
 
@@ -27,7 +29,7 @@ export const failureHeard: Invariant = {
   promise: 'A machine whose update failed is not taken to be still at it, even if its report was lost on the way.',
   nature: 'safety',
   cases: 'failed update',
-  judge: (view) => both(failuresHeard(view), () => declinesTold(view)),
+  judge: (view) => both(failuresHeard(view), () => both(declinesTold(view), () => failuresToldAtOnce(view))),
 }
 
 const failuresHeard = (view: View) =>
@@ -47,6 +49,8 @@ const failuresHeard = (view: View) =>
 function uncounted(view: View, { failed, checked }: Answer): Violation | undefined {
   const { machine, version, at } = failed
   if (checked.version !== version || !isCalm(view, at, checked.at)) return undefined
+  // a new configuration starts the engine anew, perhaps before it has noted what it is to report
+  if (configurationsOf(view, machine).some((set) => at <= set.at && set.at <= checked.at)) return undefined
   const stored = instancesOf(view).filter(
     ({ instance }) => instance?.machine === machine && instance.track === checked.track,
   )

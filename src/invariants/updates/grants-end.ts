@@ -1,6 +1,7 @@
 // A grant ends with the update's success, with its failure, or because its release may not be offered any more. A part of
 // machines-known.ts: the limits of a rollout, safe mode and the stop at a first failure all go by which grants the server has as open.
 
+import { inFlightMs } from '../../machine/tuning.ts'
 import type { Instance } from '../../updates/rollout/instance.ts'
 import { clock } from '../history/clock.ts'
 import { lateCalls } from '../history/late-calls.ts'
@@ -42,9 +43,10 @@ function whatItDid(
   grantedAt: number,
   { at }: InstanceVersion['event'],
 ): string | undefined {
-  const { callTimeoutMs } = view.tuning
-  if (lateCalls(view, machine, grantedAt - callTimeoutMs, at).length > 0) return undefined
-  const since = traceOf(view, machine).filter((event) => grantedAt - callTimeoutMs <= event.at && event.at <= at)
+  // a server may still be at a request of the boot before
+  const from = grantedAt - inFlightMs(view.tuning)
+  if (lateCalls(view, machine, from, at).length > 0) return undefined
+  const since = traceOf(view, machine).filter((event) => from <= event.at && event.at <= at)
   if (since.some((event) => event.kind === 'machine.on' && event.disk === 'new')) return undefined
   if (since.some((event) => event.kind === 'update.rolled-back' && event.version === lastUpdateVersion))
     return 'had fallen back from it'
