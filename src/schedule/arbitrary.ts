@@ -16,6 +16,7 @@ import { withDisabledEngines } from './disabled-engine-arbitrary.ts'
 import { withFleet, withFleetTimesIfNeeded, withHabits, withNeededLoaded, withoutDuty } from './fleet-arbitrary.ts'
 import { withTimeForFloors } from './left-behind-arbitrary.ts'
 import { withLateChanges } from './late-changes-arbitrary.ts'
+import { asLoneStory } from './lone-story-arbitrary.ts'
 import { asLongOutage } from './long-outage-arbitrary.ts'
 import { withNeeded, withOursNeeded, withoutDutyAlone } from './needed-units.ts'
 import { atAnyEdge } from './own-calendar.ts'
@@ -127,6 +128,7 @@ function schedulesOf(options: ScheduleOptions): fc.Arbitrary<Schedule> {
     (mayAddUnits && asRollingReboot(schedule)) ||
     (maxSteps === undefined && asRounds(schedule, isFixed)) ||
     (maxSteps === undefined && !isFixed && asLongOutage(schedule)) ||
+    (mayAddUnits && asLoneStory(schedule, units.in(schedule.topology))) ||
     withLateChanges(mayAddUnits ? withAwaited(withOursNeeded(schedule)) : schedule)
   const seeded = (setting: Setting, drawn: fc.Arbitrary<readonly Step[]>, goOn = continued): fc.Arbitrary<Schedule> =>
     fc.tuple(SEEDS, drawn).map(([seed, steps]) => {

@@ -17,22 +17,34 @@ const startedBy = (steps: readonly Step[]): readonly string[] =>
 export const busiest = (machines: readonly string[], { steps }: Schedule): readonly string[] =>
   machines.slice(0, Math.ceil(new Set(startedBy(steps)).size / 2))
 
+/** When all else is over, and the units have run for a lease. */
+const whenAllIsOver = (schedule: Schedule): number =>
+  Math.min(
+    Math.floor(0.9 * schedule.tuning.stormMs),
+    busyMs(schedule) + 2_000 * (schedule.tuning.fleet?.ttlSeconds ?? 0),
+  )
+
 /**
- * A unit is changed while one of the machines cannot hear of it, and when that one is back the store cannot tell it any more. Either keys
- * go meanwhile, or the machine is back before its session ends, and nothing but a value is another.
+ * A unit is changed while machines cannot hear of it, and when they are back the store cannot tell them any more. Either keys go
+ * meanwhile; or all else is over, they are back before their sessions end, and nothing but a value is another.
  */
-export function forgotten({ topology, tuning: { callTimeoutMs }, steps }: Schedule, chance: number): readonly Step[] {
-  const [machine, through] = inTurn(firstFleetOf(topology), chance, 5)
-  const made = startedBy(steps)
-  const unit = oneOf(made, chance, 6)
-  if (machine === undefined || through === undefined || unit === undefined) return []
-  const at = 4 * callTimeoutMs + below(4 * callTimeoutMs, chance, 7)
-  const [verb, calls] = below(2, chance, 28) === 0 ? (['destroy-unit', 3.5] as const) : (['stop-unit', 0.75] as const)
-  const forMs = Math.ceil(calls * callTimeoutMs)
+export function forgotten(schedule: Schedule, chance: number): readonly Step[] {
+  const { callTimeoutMs } = schedule.tuning
+  const [through, ...others] = inTurn(firstFleetOf(schedule.topology), chance, 5)
+  const unit = oneOf(startedBy(schedule.steps), chance, 6)
+  if (through === undefined || others.length === 0 || unit === undefined) return []
+  const isBrief = below(2, chance, 28) === 1
+  const at = isBrief ? whenAllIsOver(schedule) : 4 * callTimeoutMs + below(4 * callTimeoutMs, chance, 7)
+  const after = (calls: number) => ({ at: at + Math.ceil(calls * callTimeoutMs) })
+  const forMs = Math.ceil((isBrief ? 1.4 : 3.5) * callTimeoutMs)
+  // the store keeps the last change, and takes a call's time to forget the others
+  const verbs = isBrief ? (['stop-unit', 'start-unit', 'stop-unit'] as const) : (['destroy-unit'] as const)
   return [
-    { when: { at }, do: 'cut', machine, direction: 'both', forMs },
-    { when: { at: at + Math.ceil(forMs / 7) }, do: verb, machine: through, unit },
-    { when: { at: at + Math.ceil(forMs / 2) }, do: 'compact' },
+    ...others
+      .slice(0, isBrief ? FEW_MACHINES : 1)
+      .map((machine): Step => ({ when: { at }, do: 'cut', machine, direction: 'both', forMs })),
+    ...verbs.map((verb, index): Step => ({ when: after(0.08 * index), do: verb, machine: through, unit })),
+    { when: after(isBrief ? 0.25 : 1.75), do: 'compact' },
   ]
 }
 
@@ -107,11 +119,11 @@ export function lostAfterAll(schedule: Schedule, chance: number): readonly Step[
  */
 export function outOfTheBlue(schedule: Schedule, chance: number): readonly Step[] {
   const { topology, tuning } = schedule
-  const { callTimeoutMs, stormMs, fleet } = tuning
+  const { callTimeoutMs, fleet } = tuning
   const machine = oneOf(busiest(firstFleetOf(topology), schedule), chance, 77)
   const member = oneOf(membersOf(topology), chance, 78)
   if (!fleet || machine === undefined || member === undefined) return []
-  const when = { at: Math.min(Math.floor(0.9 * stormMs), busyMs(schedule) + 2_000 * fleet.ttlSeconds) }
+  const when = { at: whenAllIsOver(schedule) }
   const forMs = 1 + below(Math.ceil(callTimeoutMs / 2), chance, 79)
   const faults: readonly Step[] = [
     { when, do: 'crash-daemon', machine, daemon: 'fleet', forMs },

@@ -64,7 +64,7 @@ function rollingIn(topology: Topology): readonly string[] {
     .slice(0, MOST_MACHINES)
 }
 
-const backAgain = (machine: string) => ({ machine, events: ['boot.started'] }) as const
+const backAgain = (machine: string) => ({ machine, events: ['boot.started', 'fleet.joined'] }) as const
 const takingOver = (machine: string) => ({ machine, events: ['unit.placed', 'unit.claimed', 'unit.up'] }) as const
 
 /** One fault of the machine, or now and then none. Most last about as long as the replica takes. */
