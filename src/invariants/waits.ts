@@ -3,7 +3,6 @@
 
 import type { EventOf, MachineId } from '../history/event.ts'
 import { durationToStart } from '../locksmith/window.ts'
-import { isGroupName } from '../locksmith/fleetlock/protocol.ts'
 import { hasFleetLock, type MachineSpec, majorityOf, membersOf } from '../machine/topology.ts'
 import { unlockCommand } from '../machine/unlock-command.ts'
 import { localTime, startOf } from '../machine/window.ts'
@@ -120,6 +119,9 @@ function forItsSoak(view: View, { id, group, soakMs = 0 }: MachineSpec): Reason 
     : undefined
 }
 
+/** What the protocol lets a group be called. */
+const FLEETLOCK_GROUP = /^[a-zA-Z0-9.-]+$/
+
 /** It was told later to ask a FleetLock server, which a cluster has only for machines that are delivered so. */
 export function forItsServer({ topology }: View, { strategy, group }: MachineSpec): Reason | undefined {
   if (strategy !== 'fleetlock') return undefined
@@ -129,7 +131,7 @@ export function forItsServer({ topology }: View, { strategy, group }: MachineSpe
       forGood: false,
     }
   }
-  if (isGroupName(group)) return undefined
+  if (FLEETLOCK_GROUP.test(group)) return undefined
   const which = group === '' ? 'without a name' : `by the name of "${group}"`
   return { what: `for the FleetLock server, which takes no group ${which}`, forGood: false }
 }

@@ -134,11 +134,11 @@ describe('drawn schedules', () => {
       const machines = topology.machines.map((machine, index) => ({ ...machine, window: index === 0 ? from : to }))
       const options = { topology: { machines }, startsAt, tuning: { ...REALISTIC, stormMs: 4 * 3_600_000 } }
       const upMs = REALISTIC.bootMs + REALISTIC.goodAfterMs
-      const drawn = fc.sample(scheduleArbitrary(options), { seed: 1, numRuns: 40 }).flatMap(({ steps }) => steps)
+      const drawn = fc.sample(scheduleArbitrary(options), { seed: 1, numRuns: 120 }).flatMap(({ steps }) => steps)
       for (const minutes of [60, 80, 90, 120]) {
         const near = ({ when }: (typeof drawn)[number]) =>
           'at' in when && Math.abs(when.at + upMs - minutes * 60_000) <= 3 * REALISTIC.callTimeoutMs
-        expect(drawn.filter(near).length).toBeGreaterThan(2)
+        expect(drawn.filter(near).length).toBeGreaterThan(6)
       }
     })
 

@@ -12,6 +12,9 @@ const having = scheduleArbitrary({ pace: 'mixed', fleet: 'always' })
 const ABOUT_UNITS = /"(?:fleet|engine\.leads|unit\.\w+|set-metadata)"|(?:submit|load|start|stop|unload|destroy)-unit/
 const MADE = /^(?:start|load|submit)-unit$/
 
+/** A story that is told alone may begin with a fault. */
+const firstMade = (steps: readonly { do: string; when: object }[]) => steps.find((step) => MADE.test(step.do))
+
 describe('drawn schedules with fleet', () => {
   test('one in three has it, where that is left open', () => {
     const drawn = fc.sample(scheduleArbitrary({ pace: 'quick' }), { seed: 1, numRuns: 600 })
@@ -32,14 +35,13 @@ describe('drawn schedules with fleet', () => {
     fc.assert(fc.property(having, (schedule) => expect(parseSchedule(formatSchedule(schedule))).toEqual(schedule)))
   })
 
-  test('the workers run units, each in a zone; a unit or more is made at once', () => {
+  test('the workers run units, each in a zone; a unit or more is made, whatever happens', () => {
     fc.assert(
       fc.property(having, ({ topology, tuning, steps }) => {
         const workers = topology.machines.filter(({ roles }) => roles.includes('worker')).map(({ id }) => id)
         expect(fleetOf(topology)).toEqual(workers)
         for (const { fleet } of topology.machines) if (fleet) expect(['a', 'b']).toContain(fleet.metadata['zone'])
-        expect(steps[0]?.do).toMatch(MADE)
-        expect(steps[0]?.when).toEqual({ at: expect.any(Number) })
+        expect(firstMade(steps)?.when).toEqual({ at: expect.any(Number) })
         expect([QUICK_FLEET, REALISTIC_FLEET]).toContainEqual({ ...tuning.fleet, pageKeys: undefined })
       }),
     )
@@ -58,7 +60,7 @@ describe('drawn schedules with fleet', () => {
       fc.property(arbitrary, (drawn) => {
         expect(JSON.stringify(drawn.without)).not.toMatch(ABOUT_UNITS)
         expect(drawn.with.topology).toBe(own)
-        expect(drawn.with.steps[0]).toMatchObject({ do: expect.stringMatching(MADE), machine: 'm0' })
+        expect(firstMade(drawn.with.steps)).toMatchObject({ machine: 'm0' })
       }),
       { numRuns: 50 },
     )

@@ -212,7 +212,10 @@ function recoversUnheard({ topology, tuning, steps }: Schedule, chance: number):
   const calls = oneOf(kinds, chance, 52)
   if (calls === undefined) return []
   const lost = { calls, applied: below(2, chance, 53) === 0, oneIn: 2 }
-  return [{ when, do: 'lose-answer', machine, ...lost, forMs: forMs + tuning.callTimeoutMs }]
+  const { initialMs = 0, fuzzMs = 0 } = tuning.updates ?? {}
+  // an update engine that has started anew waits before it asks its server
+  const waitMs = daemon === 'update engine' && calls === 'requests' ? initialMs + fuzzMs : 0
+  return [{ when, do: 'lose-answer', machine, ...lost, forMs: forMs + waitMs + tuning.callTimeoutMs }]
 }
 
 /** The other way round: early in the longest trouble that a machine has with its calls, a daemon starts anew and knows nothing yet. */

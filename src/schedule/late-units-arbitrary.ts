@@ -210,7 +210,8 @@ export function leavesUnheard(schedule: Schedule, chance: number): readonly Step
   return [
     leaves,
     {
-      when: { at: at + below(Math.ceil(callTimeoutMs / 4), chance, 26) },
+      // at any pace it is gone after a few calls, unless a unit is slow to stop
+      when: { at: at + below(AT_ONCE_MS, chance, 26) },
       ...{ do: 'lose-answer', machine, calls: 'writes', applied: false, count: 1 + below(3, chance, 27) },
       forMs: callTimeoutMs,
     },
@@ -228,6 +229,7 @@ export function leavesAtTheLock({ topology, tuning: { callTimeoutMs } }: Schedul
   return [
     { when: { at }, do: 'slow-link', machine, delayMs, forMs: 2 * callTimeoutMs },
     { when: { at: at + 3 * delayMs }, do: 'ask-reboot', machine },
-    { when: { at: at + 3 * delayMs + below(2 * delayMs, chance, 104) }, do: 'remove-machine', machine },
+    // there and back for its read of the semaphore, and again for its write
+    { when: { at: at + 3 * delayMs + below(4 * delayMs, chance, 104) }, do: 'remove-machine', machine },
   ]
 }

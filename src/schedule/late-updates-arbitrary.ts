@@ -4,9 +4,13 @@ import { reboots } from '../actions/ask-reboot.ts'
 import { membersOf, updatersOf } from '../machine/topology.ts'
 import { below, oneOf } from './chance.ts'
 import { notApplicable } from './kinds.ts'
+import { delayed } from './releases-arbitrary.ts'
 import type { Schedule, Step } from './schedule.ts'
 
-/** The power fails as often as a new release may be tried, each time before the boot can be good. One that was good before stays. */
+/**
+ * The power fails as often as a new release may be tried, each time before the boot can be good. One that was good before stays. It
+ * begins early, in the trial boot, or once that was good.
+ */
 export function powerFailsAgain({ topology, tuning }: Schedule, chance: number): readonly Step[] {
   const machines = updatersOf(topology)
   const machine = oneOf(machines, chance, 19)
@@ -14,10 +18,11 @@ export function powerFailsAgain({ topology, tuning }: Schedule, chance: number):
   const { bootMs, goodAfterMs, callTimeoutMs, updates } = tuning
   const forMs = 1 + below(bootMs, chance, 20)
   const eachMs = forMs + bootMs + below(goodAfterMs, chance, 21)
-  const from = below(8 * callTimeoutMs, chance, 22)
+  const on = oneOf([undefined, 'boot.slot', 'boot.good'] as const, chance, 126)
+  const from = below(on === 'boot.slot' ? goodAfterMs : 8 * callTimeoutMs, chance, 22)
   const times = (updates?.bootTries ?? 1) + below(3, chance, 23)
   return Array.from({ length: times }, (_, index) => ({
-    when: { at: from + index * eachMs },
+    when: delayed(on ? { on, machine, plusMs: from } : { at: from }, index * eachMs),
     ...{ do: 'power-cut', machine, forMs },
   }))
 }
@@ -60,10 +65,12 @@ export function diskInDoubt({ topology, tuning }: Schedule, chance: number): rea
   const [on, told] = oneOf(ORDER_CHANGES, chance, 41) ?? []
   const trouble = oneOf(DISK_TROUBLES, chance, 42)
   if (machine === undefined || on === undefined || trouble === undefined) return []
+  // the engine's note of what it has installed is under way by then, and its answer is the first to be lost
+  const count = on === 'slot.written' && trouble.applied ? 2 : 1
   return [
     {
       when: { on, machine, plusMs: 0 },
-      ...{ do: 'lose-answer', machine, calls: 'disk', ...trouble, count: 1 },
+      ...{ do: 'lose-answer', machine, calls: 'disk', ...trouble, count },
       ...(below(2, chance, 43) === 0 && { oneIn: 2 }),
       forMs: tuning.goodAfterMs + tuning.callTimeoutMs,
     },

@@ -100,7 +100,9 @@ export function overtakenWhileWaiting(
   const locked = topology.machines.filter(({ id, strategy }) => updaters.has(id) && strategy === 'etcd-lock')
   if (locked.length === 0 || membersOf(topology).length === 0) return undefined
   const { initialMs = 0, fuzzMs = 0, periodicMs = 0 } = tuning.updates ?? {}
-  const checkedMs = initialMs + fuzzMs
+  // a release takes some calls to reach the machines' channel, which at a quick pace is longer than from one check to the next
+  const onItsWayMs = 3 * tuning.callTimeoutMs
+  const checkedMs = onItsWayMs + initialMs + fuzzMs
   return fc
     .record({
       group: fc.constantFrom(...new Set(locked.map(({ group }) => group))),
@@ -117,7 +119,7 @@ export function overtakenWhileWaiting(
     })
     .map(({ group, release, laterMs, trouble }) => [
       // first, since a schedule may be cut short: nobody could reboot any more
-      { when: { at: checkedMs + 2 * periodicMs + laterMs }, do: 'set-max', group, max: 1 },
+      { when: { at: checkedMs + onItsWayMs + 2 * periodicMs + laterMs }, do: 'set-max', group, max: 1 },
       { when: { at: 0 }, do: 'set-max', group, max: 0 },
       ...release,
       ...(trouble === null ? [] : [{ when: { at: trouble.at }, ...trouble.of(trouble.machine) }]),

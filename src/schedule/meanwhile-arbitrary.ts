@@ -28,7 +28,10 @@ export function meanwhile({ topology, tuning, steps }: Schedule, chance: number)
   const heldMs = Math.ceil(callTimeoutMs / 4) + below(Math.floor(callTimeoutMs / 4))
   const orders = steps.filter((step) => !isFault(step) && step.do !== 'add-machine' && step.do !== 'remove-machine')
   const onItsWay = way.steps.map((on): When => ({ on, machine, plusMs: 0 }))
-  const from = pick(pick([orders.map(({ when }) => when), onItsWay, []]) ?? []) ?? { at: below(4 * callTimeoutMs) }
+  // an update engine may do nothing for minutes
+  const isIdle = way.daemon === 'update engine' && (tuning.updates?.periodicMs ?? 0) > 4 * callTimeoutMs
+  const instants = isIdle ? onItsWay : pick([orders.map(({ when }) => when), onItsWay, []])
+  const from = pick(instants ?? []) ?? { at: below(4 * callTimeoutMs) }
   const held: Step = {
     ...{ when: from, do: 'lose-answer', machine, calls, applied: below(2) === 0, heldMs },
     ...(below(2) === 0 && { oneIn: 2 }),
@@ -44,13 +47,15 @@ export function meanwhile({ topology, tuning, steps }: Schedule, chance: number)
     daemon: way.daemon,
     forMs: 1 + below(RESTART_MS),
   }
+  // fleet lives on its watches, and hardly reads but as it starts
+  const begun = way.daemon === 'fleet' && calls === 'reads' ? [held, { ...restart, when: from }] : [held]
   if (below(4) === 0) {
     const outOfDateMs = Math.max(callTimeoutMs, 2_000 * (tuning.fleet?.ttlSeconds ?? 0)) // with units: until it is given up
-    return [held, { when: then(soon), do: 'hang', machine, forMs: outOfDateMs + below(outOfDateMs) }]
+    return [...begun, { when: then(soon), do: 'hang', machine, forMs: outOfDateMs + below(outOfDateMs) }]
   }
   if (way.daemon !== 'lock daemon') {
     const again = pick(orders)
-    return [held, again && below(4) > 0 ? { ...again, when: then(soon) } : restart]
+    return [...begun, again && below(4) > 0 ? { ...again, when: then(soon) } : restart]
   }
   const byHand = (when: When): Step => ({ when, do: 'operator-reboot', machine })
   const asked = pick([

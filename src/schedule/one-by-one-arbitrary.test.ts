@@ -45,7 +45,7 @@ test('every kind of order is given, another file and each mishap too', () => {
   const steps = ordered.filter(hasMishaps).flatMap((each) => each.steps.slice(1))
   const verbs = ['start', 'load', 'stop', 'unload', 'destroy', 'submit'].map((verb) => `${verb}-unit`)
   expect(new Set(steps.map((step) => step.do))).toEqual(
-    new Set([...verbs, 'ask-reboot', 'set-metadata', 'crash-daemon', 'lose-answer']),
+    new Set([...verbs, 'ask-reboot', 'set-metadata', 'crash-daemon', 'lose-answer', 'leave-garbage']),
   )
   expect(new Set(steps.flatMap((step) => ('file' in step ? [step.file] : []))).size).toBe(2)
 })

@@ -4,6 +4,7 @@
 // all, since a common kind can hide what a rare one would show.
 
 import fc from 'fast-check'
+import { reboots } from '../actions/ask-reboot.ts'
 import { actions } from '../actions/index.ts'
 import { SAMPLE_UNITS, type UnitPool } from '../actions/unit-pool.ts'
 import { faults } from '../faults/index.ts'
@@ -96,6 +97,8 @@ const unlockedWhileHung = ({ topology, tuning: { callTimeoutMs } }: Setting): fc
     .map(({ machine, plusMs, laterMs, forMs }) => [
       { when: { on: 'lock.attempt', machine, plusMs }, do: 'hang', machine, forMs },
       { when: { on: 'lock.attempt', machine, plusMs: plusMs + laterMs }, do: 'unlock', machine },
+      // else it mostly never asks
+      ...(reboots(topology).includes(machine) ? [{ when: { at: 0 }, do: 'ask-reboot' as const, machine }] : []),
     ])
 
 function troubledReleases(setting: Edged): readonly fc.WeightedArbitrary<readonly Step[]>[] {

@@ -16,7 +16,7 @@ export function unitGroup(setting: Setting, units: UnitPool): fc.Arbitrary<reado
   if (first === undefined) return undefined
   return fc.oneof(
     changedDuringCrash(setting, units),
-    destroyedDuringCrash(setting, units),
+    ...(more.length > 0 ? [destroyedDuringCrash(setting, units)] : []),
     givenAnotherFile(setting, units),
     ...(more.length > 0 ? [{ weight: 3, arbitrary: exchangedUnheard(setting, units) }] : []),
     ...(units.needing ? [neededUnit(setting, units.needing)] : []),
@@ -47,41 +47,50 @@ const pause = ({ callTimeoutMs }: Tuning): fc.Arbitrary<number> =>
 function changedDuringCrash(setting: Setting, units: UnitPool): fc.Arbitrary<readonly Step[]> {
   const { tuning } = setting
   const { callTimeoutMs } = tuning
+  const machines = fleetOf(setting.topology)
   return fc
     .record({
       unit: units.everywhere ? fc.oneof(units.unit, fc.constant(units.everywhere)) : units.unit, // a global unit is sure to be on that machine
       verb: fc.constantFrom('stop-unit' as const, 'unload-unit' as const, 'destroy-unit' as const),
       on: fc.constantFrom<TriggerEvent>('unit.placed', 'unit.claimed', 'unit.up'),
-      machine: aMachine(setting),
-      through: aMachine(setting),
-      at: fc.nat({ max: 2 * callTimeoutMs }),
+      // a daemon that is down takes no orders
+      order: fc.shuffledSubarray([...machines], { minLength: Math.min(2, machines.length) }),
+      // the first such event counts, whichever unit it is about
+      at: fc.nat({ max: AT_ONCE_MS }),
       plusMs: fc.oneof(fc.nat({ max: 20 }), fc.nat({ max: callTimeoutMs })),
       laterMs: pause(tuning),
       forMs: fc.integer({ min: callTimeoutMs, max: 3 * callTimeoutMs }),
     })
-    .map(({ unit: { name, text }, verb, on, machine, through, at, plusMs, laterMs, forMs }) => [
+    .map(({ unit: { name, text }, verb, on, order: [machine = '', through = machine], at, plusMs, laterMs, forMs }) => [
       { when: { at }, do: 'start-unit', machine: through, unit: name, file: text },
       { when: { on, machine, plusMs }, do: 'crash-daemon', machine, daemon: 'fleet', forMs },
       { when: { on, machine, plusMs: plusMs + laterMs }, do: verb, machine: through, unit: name },
     ])
 }
 
-/** A unit is started and destroyed while the fleet daemon is down on a machine that it may have been scheduled to. */
+/**
+ * A unit is started and destroyed while the fleet daemon is down on machines that it may have been scheduled to. One of them may have
+ * led: then nothing is scheduled until its lease has ended.
+ */
 function destroyedDuringCrash(setting: Setting, units: UnitPool): fc.Arbitrary<readonly Step[]> {
   const { tuning } = setting
+  const ledMs = 1000 * (tuning.fleet?.engineTtlSeconds ?? 0)
+  const crash = { do: 'crash-daemon', daemon: 'fleet', forMs: ledMs + 2 * tuning.callTimeoutMs } as const
   return fc
     .record({
       unit: units.unit,
-      machine: aMachine(setting),
       through: aMachine(setting),
       at: begins(tuning),
       startedMs: pause(tuning),
       destroyedMs: pause(tuning),
     })
-    .map(({ unit: { name, text }, machine, through, at, startedMs, destroyedMs }) => [
-      { when: { at }, do: 'crash-daemon', machine, daemon: 'fleet', forMs: 3 * tuning.callTimeoutMs },
+    .map(({ unit: { name, text }, through, at, startedMs, destroyedMs }) => [
+      ...fleetOf(setting.topology)
+        .filter((id) => id !== through)
+        .slice(0, 2)
+        .map((machine): Step => ({ when: { at }, ...crash, machine })),
       { when: { at: at + startedMs }, do: 'start-unit', machine: through, unit: name, file: text },
-      { when: { at: at + startedMs + destroyedMs }, do: 'destroy-unit', machine: through, unit: name },
+      { when: { at: at + Math.max(startedMs, ledMs) + destroyedMs }, do: 'destroy-unit', machine: through, unit: name },
     ])
 }
 
