@@ -20,6 +20,8 @@ export function askedOfReleases(step: Step, steps: readonly Step[]): AskedOfRele
       return {
         about: [SUBJECT.offer(version, channel)],
         isDone: (catalogue) => hasStood(catalogue, version, channel),
+        isDoneAtFirst: (catalogue) =>
+          hasStood(catalogue, version, channel) && !packageOf(catalogue, version)?.withdrawn,
         isInOrder: (catalogue) =>
           CHANNEL_ORDER.indexOf(channel) <= 0 &&
           isTakenBy(catalogue, version, channel, behaviour !== 'unsigned') &&
@@ -44,6 +46,7 @@ export function askedOfReleases(step: Step, steps: readonly Step[]): AskedOfRele
       return {
         about: [SUBJECT.offer(version, channel)],
         isDone: (catalogue) => hasStood(catalogue, version, channel),
+        isDoneAtFirst: (catalogue) => pointsAt(catalogue, channel, version),
         isInOrder: (catalogue) =>
           CHANNEL_ORDER.indexOf(channel) > 0 &&
           catalogue.packages.every(({ floor }) => floor === undefined) &&

@@ -47,3 +47,9 @@ export function both(first: Counted, second: () => Counted): Counted {
   const other = second()
   return other.kind === 'holds' ? held(first.judged + other.judged) : other
 }
+
+/** A judge that is made of several, of which each is asked only while all before it hold. */
+export const allOf =
+  (...parts: readonly ((view: View) => Counted)[]) =>
+  (view: View): Counted =>
+    parts.reduce((before, part) => both(before, () => part(view)), held(0))

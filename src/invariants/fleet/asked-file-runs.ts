@@ -1,7 +1,9 @@
+import { kindOfUnit } from '../../fleet/unit-file/names.ts'
 import type { EventOf } from '../../history/event.ts'
 import { claimsOn, placeOf } from './by-subject.ts'
 import { copiesOf } from './copies.ts'
-import { both, each, type Invariant } from '../invariant.ts'
+import { allOf, type Counted, each, held, type Invariant, violated } from '../invariant.ts'
+import { answersOf, appliedOf } from '../history/applied.ts'
 import { eventsOf } from '../history/kinds.ts'
 import { clock } from '../history/clock.ts'
 import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
@@ -21,37 +23,59 @@ export const askedFileRuns: Invariant = {
   promise: 'Whoever starts a file gets that file started and no other, also in place of an earlier one.',
   nature: 'safety',
   cases: 'file',
-  judge: (view) =>
-    both(
-      each(broughtIn(view), ({ unit, file, read, answered }) => {
-        const hash = read()?.hash
-        const { at, id } = answered
-        // A request reads the registry and writes it, and each may take as long as a call may.
-        const during = versionsDuring(view, at - 3 * view.tuning.callTimeoutMs, at + CLOCK_SLACK_MS)
-        const hasFile = ({ snapshot }: RegistryVersion): boolean => {
-          const stored = snapshot.jobs.get(unit)?.unit
-          return stored?.hash === hash && (stored === undefined || isWhatItSays(stored, file))
-        }
-        // both at once: the state is not for a file that somebody else has brought meanwhile
-        const state = hash === undefined ? undefined : view.expected.states.get(answered.step)?.state
-        const hasState = ({ snapshot }: RegistryVersion): boolean =>
-          state === undefined || snapshot.jobs.get(unit)?.targetState === state
-        if (during.findLast((version) => hasState(version) && hasFile(version))) return undefined
-        const what = during.some(hasFile) ? `that file as ${state}` : 'that file'
-        const says = `Whoever brought a file for ${unit} was told at ${clock(at)} that all is well, and the registry never had ${what}.`
-        return { says, at, events: [id] }
-      }),
-      () =>
-        each(claimedCopies(view), ({ up, claimed }) => {
-          const { machine, unit, hash, at, id } = up
-          if (claimed.hash === hash) return undefined
-          return {
-            says: `${machine} started ${unit} at ${clock(at)} from another file than the one that it was to run since ${clock(claimed.at)}.`,
-            at,
-            events: [claimed.id, id],
-          }
-        }),
-    ),
+  judge: allOf(filesStored, noneMadeUp, claimedFilesRun),
+}
+
+function filesStored(view: View): Counted {
+  return each(broughtIn(view), ({ unit, file, read, answered }) => {
+    const hash = read()?.hash
+    const { at, id } = answered
+    // A request reads the registry and writes it, and each may take as long as a call may.
+    const during = versionsDuring(view, at - 3 * view.tuning.callTimeoutMs, at + CLOCK_SLACK_MS)
+    const hasFile = ({ snapshot }: RegistryVersion): boolean => {
+      const stored = snapshot.jobs.get(unit)?.unit
+      return stored?.hash === hash && (stored === undefined || isWhatItSays(stored, file))
+    }
+    // both at once: the state is not for a file that somebody else has brought meanwhile
+    const state = hash === undefined ? undefined : view.expected.states.get(answered.step)?.state
+    const hasState = ({ snapshot }: RegistryVersion): boolean =>
+      state === undefined || snapshot.jobs.get(unit)?.targetState === state
+    if (during.findLast((version) => hasState(version) && hasFile(version))) return undefined
+    const what = during.some(hasFile) ? `that file as ${state}` : 'that file'
+    const says = `Whoever brought a file for ${unit} was told at ${clock(at)} that all is well, and the registry never had ${what}.`
+    return { says, at, events: [id] }
+  })
+}
+
+/** An order without a file leaves that of its unit as it is, or makes an instance of its template. */
+function noneMadeUp(view: View): Counted {
+  const { states, files } = view.expected
+  for (const [step, { unit }] of states) {
+    const [asked, answered] = [appliedOf(view).get(step), answersOf(view).get(step)]
+    if (files.has(step) || !asked || !answered) continue
+    for (const { jobs, snapshot, at } of versionsDuring(view, asked.at, answered.at)) {
+      const written = at >= asked.at ? jobs.find(({ name, part }) => name === unit && part === 'object') : undefined
+      const hash = written && snapshot.jobs.get(unit)?.unit?.hash
+      const isIt = (file: BroughtFile): boolean =>
+        [unit, kindOfUnit(unit)].includes(file.unit) && (file.read()?.hash ?? hash) === hash
+      if (!written || hash === undefined || [...files.values()].some(isIt)) continue
+      const says = `${unit} was given a file at ${clock(at)} that nobody had brought, as somebody was to ${asked.does}.`
+      return violated({ says, at, events: [asked.id, written.event.id] })
+    }
+  }
+  return held(0)
+}
+
+function claimedFilesRun(view: View): Counted {
+  return each(claimedCopies(view), ({ up, claimed }) => {
+    const { machine, unit, hash, at, id } = up
+    if (claimed.hash === hash) return undefined
+    return {
+      says: `${machine} started ${unit} at ${clock(at)} from another file than the one that it was to run since ${clock(claimed.at)}.`,
+      at,
+      events: [claimed.id, id],
+    }
+  })
 }
 
 interface Brought extends BroughtFile {

@@ -6,7 +6,8 @@ import { CLOCK_SLACK_MS, heardBy } from '../history/clock-slack.ts'
 import { eventsOf } from '../history/kinds.ts'
 import type { SetKey } from '../history/expected.ts'
 import type { View } from '../history/view.ts'
-import { both, each, type Invariant } from '../invariant.ts'
+import { allOf, type Counted, each, type Invariant } from '../invariant.ts'
+import { registeredAsConfigured } from './configured-metadata.ts'
 import { writesAskedFor } from './metadata-writes.ts'
 import { fleetIdOf, registryDuring } from './registry-history.ts'
 
@@ -27,11 +28,11 @@ export const metadataKept: Invariant = {
   promise: "A machine's metadata is as an operator has set it, until somebody sets the same key again.",
   nature: 'safety',
   cases: 'change',
-  judge: (view) => both(changesKept(view), () => writesAskedFor(view)),
+  judge: allOf(changesKept, writesAskedFor, registeredAsConfigured),
 }
 
-const changesKept = (view: View) =>
-  each(changesIn(view), (change) => {
+function changesKept(view: View): Counted {
+  return each(changesIn(view), (change) => {
     const { machine, id, key, value, askedAt, answered } = change
     const until = setAgainAt(view, change)
     const from = heardBy(view, answered.at) // the history may tell of the write a call later
@@ -51,6 +52,7 @@ const changesKept = (view: View) =>
     )
     return { says, at: answered.at, events: [answered.id, ...(lost ? [lost.id] : [])] }
   })
+}
 
 function changesIn(view: View): readonly Change[] {
   if (view.expected.metadata.size === 0) return []

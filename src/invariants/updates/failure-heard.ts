@@ -1,6 +1,6 @@
 import type { EventOf, MachineId } from '../../history/event.ts'
 import { APP_STATUS, GOES_ON } from '../../updates/omaha/codes.ts'
-import { both, each, type Invariant } from '../invariant.ts'
+import { allOf, type Counted, each, type Invariant } from '../invariant.ts'
 import { eventsAmong, hasSlots } from '../history/kinds.ts'
 import { isCalm } from '../history/calm.ts'
 import { clock } from '../history/clock.ts'
@@ -29,11 +29,11 @@ export const failureHeard: Invariant = {
   promise: 'A machine whose update failed is not taken to be still at it, even if its report was lost on the way.',
   nature: 'safety',
   cases: 'failed update',
-  judge: (view) => both(failuresHeard(view), () => both(declinesTold(view), () => failuresToldAtOnce(view))),
+  judge: allOf(failuresHeard, declinesTold, failuresToldAtOnce),
 }
 
-const failuresHeard = (view: View) =>
-  each(answersAfter(view), ({ failed, checked }) => {
+function failuresHeard(view: View): Counted {
+  return each(answersAfter(view), ({ failed, checked }) => {
     if (checked.result === 'update') return uncounted(view, { failed, checked })
     if (checked.result !== 'denied' || checked.why !== APP_STATUS.updateInProgress) return undefined
     if (isGrantedAnew(view, failed, checked) || reportCameLate(view, failed.at, checked)) return undefined
@@ -44,6 +44,7 @@ const failuresHeard = (view: View) =>
       events: [failed.id, checked.id],
     }
   })
+}
 
 /** A server that gives it again under the same grant has counted no failure, and no policy stops the rollout. */
 function uncounted(view: View, { failed, checked }: Answer): Violation | undefined {

@@ -13,7 +13,7 @@ import { stoodStill } from '../history/stood-still.ts'
 import { Timeline } from '../history/timeline.ts'
 import { traceOf } from '../history/traces.ts'
 import type { View } from '../history/view.ts'
-import { both, each, type Invariant } from '../invariant.ts'
+import { allOf, type Counted, each, type Invariant } from '../invariant.ts'
 import { grantsEndWithReason } from './grants-end.ts'
 import { installsHeard } from './install-heard.ts'
 import { type InstanceVersion, instancesOf } from './instances.ts'
@@ -31,24 +31,22 @@ export const machinesKnown: Invariant = {
     'The update server knows every machine that it has answered: what that runs, and whether it is still at an update.',
   nature: 'safety',
   cases: 'answer',
-  judge(view) {
-    const known = knownOf(view)
-    const answers = each(known.size === 0 ? [] : answersIn(view), (checked) => {
-      const { machine, track, at, id } = checked
-      const versions = known.get(machine)
-      const asked = `${machine} asked for an update of ${track} at ${clock(at)} and was answered, and the update server`
-      if (versions === undefined) return { says: `${asked} never knew it.`, at, events: [id] }
-      const knownAt = versions.firstFrom(0)?.event.at ?? 0
-      if (knownAt > heardBy(view, at) && isCalm(view, at, heardBy(view, at)))
-        return { says: `${asked} did not know it until ${clock(knownAt)}.`, at, events: [id] }
-      const wrong = mistaken(view, checked, versions)
-      return wrong && { says: `${asked} ${wrong.says}.`, at, events: [wrong.event.id, id] }
-    })
-    return both(
-      both(answers, () => installsHeard(view)),
-      () => grantsEndWithReason(view),
-    )
-  },
+  judge: allOf(answeredKnown, installsHeard, grantsEndWithReason),
+}
+
+function answeredKnown(view: View): Counted {
+  const known = knownOf(view)
+  return each(known.size === 0 ? [] : answersIn(view), (checked) => {
+    const { machine, track, at, id } = checked
+    const versions = known.get(machine)
+    const asked = `${machine} asked for an update of ${track} at ${clock(at)} and was answered, and the update server`
+    if (versions === undefined) return { says: `${asked} never knew it.`, at, events: [id] }
+    const knownAt = versions.firstFrom(0)?.event.at ?? 0
+    if (knownAt > heardBy(view, at) && isCalm(view, at, heardBy(view, at)))
+      return { says: `${asked} did not know it until ${clock(knownAt)}.`, at, events: [id] }
+    const wrong = mistaken(view, checked, versions)
+    return wrong && { says: `${asked} ${wrong.says}.`, at, events: [wrong.event.id, id] }
+  })
 }
 
 /** For whom there is nothing is known all the same. Others who are denied may have asked for a group that there is not. */

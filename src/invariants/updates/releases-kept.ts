@@ -3,7 +3,7 @@ import type { Catalogue } from '../../updates/rollout/catalogue.ts'
 import { clock } from '../history/clock.ts'
 import { CLOCK_SLACK_MS, heardBy } from '../history/clock-slack.ts'
 import type { View } from '../history/view.ts'
-import { both, type Counted, each, held, type Invariant, violated } from '../invariant.ts'
+import { allOf, type Counted, each, held, type Invariant, violated } from '../invariant.ts'
 import { channelOf, groupOf, mayOffer, packageOf } from '../rules/catalogue.ts'
 import { catalogueWritesOf, type OperatorsRequest, requestsOf } from './operators-requests.ts'
 import { type CatalogueVersion, cataloguesOf, newer } from './releases.ts'
@@ -26,15 +26,11 @@ export const releasesKept: Invariant = {
     'What an operator was told is published, promoted, withdrawn or set stays so, until somebody asks for something else.',
   nature: 'safety',
   cases: 'request',
-  judge: (view) =>
-    [refusedLeft, othersLeft, floorsLeft, nothingUnasked].reduce(
-      (before, part) => both(before, () => part(view)),
-      asAsked(view),
-    ),
+  judge: allOf(asAsked, refusedLeft, othersLeft, floorsLeft, bytesLeft, nothingUnasked),
 }
 
-const asAsked = (view: View): Counted =>
-  each(keptOf(view), ({ request: { asked, applied }, answered, until }) => {
+function asAsked(view: View): Counted {
+  return each(keptOf(view), ({ request: { asked, applied }, answered, until }) => {
     const atFirst = inForceDuring(view, Math.max(0, applied.at - CLOCK_SLACK_MS), heardBy(view, answered.at))
     const wasDone = atFirst.some(
       ({ catalogue }) => catalogue === undefined || (asked.isDoneAtFirst?.(catalogue) ?? true),
@@ -51,6 +47,7 @@ const asAsked = (view: View): Counted =>
       events: [answered.id, ...(event ? [event.id] : [])],
     }
   })
+}
 
 /** Whoever is told that a request was refused does not look again. A write whose answer was lost is no refusal. */
 function refusedLeft(view: View): Counted {
@@ -102,15 +99,31 @@ function othersLeft(view: View): Counted {
 /** Machines would jump over a floor that is barred from a channel on which it has stood. */
 function floorsLeft(view: View): Counted {
   for (const { event, before, after } of catalogueWritesOf(view)) {
-    for (const floor of before.packages.filter((release) => release.floor !== undefined)) {
-      const { version } = floor
-      const barred = packageOf(after, version)?.blacklistedChannels?.find(
-        (name) => mayOffer(floor, name) && channelOf(before, name)?.stood.includes(version),
-      )
+    for (const { version } of after.packages) {
+      const barred = barredAsFloor(after, version).find((name) => !barredAsFloor(before, version).includes(name))
       if (barred === undefined) continue
       const says = `${version} was barred from ${barred} at ${clock(event.at)}, though it is a floor that machines there have to pass.`
       return violated({ says, at: event.at, events: [event.id] })
     }
+  }
+  return held(0)
+}
+
+function barredAsFloor(catalogue: Catalogue, version: string): readonly string[] {
+  const { floor, withdrawn, blacklistedChannels = [] } = packageOf(catalogue, version) ?? {}
+  if (floor === undefined || withdrawn) return []
+  return blacklistedChannels.filter((name) => channelOf(catalogue, name)?.stood.includes(version))
+}
+
+/** Machines that say the same version would run different things. */
+function bytesLeft(view: View): Counted {
+  for (const { event, before, after } of catalogueWritesOf(view)) {
+    const changed = before.packages.find(
+      ({ version, sha256 }) => sha256 !== undefined && (packageOf(after, version)?.sha256 ?? sha256) !== sha256,
+    )
+    if (changed === undefined) continue
+    const says = `${changed.version} has other bytes since ${clock(event.at)} than it was published with.`
+    return violated({ says, at: event.at, events: [event.id] })
   }
   return held(0)
 }
