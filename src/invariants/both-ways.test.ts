@@ -15,6 +15,8 @@ interface BothWays {
   readonly id: string
   readonly broken: readonly [what: string, judgement: Judgement]
   readonly kept: readonly [what: string, judgement: Judgement]
+  /** What both histories break. */
+  readonly beside?: readonly string[]
 }
 
 const locked = () => new LockStory(3)
@@ -251,6 +253,7 @@ describe('of boots and updates', () => {
       id: 'verified-payload',
       broken: ['a payload was not declared', declaredAfter(QUICK_UPDATES.callTimeoutMs + 1).judged()],
       kept: ['it was, as far as clocks can tell', declaredAfter(QUICK_UPDATES.callTimeoutMs).judged()],
+      beside: ['releases-kept'], // the release has had other bytes before
     },
     {
       id: 'no-machine-lost',
@@ -261,8 +264,10 @@ describe('of boots and updates', () => {
 })
 
 function bothWays(all: readonly BothWays[]): void {
-  test.each(all)('$id is violated where $broken.0', ({ id, broken: [, judgement] }) =>
-    expect(violatedBy(judgement)).toEqual([id]),
+  test.each(all)('$id is violated where $broken.0', ({ id, broken: [, judgement], beside = [] }) =>
+    expect(violatedBy(judgement)).toEqual([id, ...beside]),
   )
-  test.each(all)('$id holds where $kept.0', ({ kept: [, judgement] }) => expect(violatedBy(judgement)).toEqual([]))
+  test.each(all)('$id holds where $kept.0', ({ kept: [, judgement], beside = [] }) =>
+    expect(violatedBy(judgement)).toEqual(beside),
+  )
 }

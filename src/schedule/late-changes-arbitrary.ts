@@ -122,7 +122,7 @@ const STORIES: readonly (readonly [Story, Share])[] = [
   [backAsGivenUp, oneIn(8, 64, 1)],
   [outOfTheBlue, oneIn(8, 64, 2)],
   [takenBackAtOnce, oneIn(8, 64, 3)],
-  [garbledInUse, oneIn(24, 109)],
+  [garbledInUse, oneIn(18, 109)],
   [fleetRestarted, oneIn(8, 64, 6)],
   [turnedAway, oneIn(8, 64, 5)],
   [stoppedAtRest, oneIn(2, 102)],

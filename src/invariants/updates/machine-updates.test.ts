@@ -102,7 +102,8 @@ describe('verified-payload', () => {
     story.writing('m0', 'b', '2.0.0').written('m0', 'b', '2.0.0', payloadOf('3')).installed('m0', 'b', '2.0.0')
     story.reboot('m0').start('m0', 'b', '2.0.0', payloadOf('3')).good('m0').wait(60_000)
     story.offer(withPackage(story.catalogue, { ...packageFor('2.0.0'), sha256: payloadOf('3') }))
-    breaks(story, 'verified-payload', /nobody had declared/)
+    expect(violatedBy(story.judged())).toEqual(['verified-payload', 'releases-kept'])
+    expect(says(story.judged(), 'verified-payload')).toMatch(/nobody had declared/)
   })
 })
 

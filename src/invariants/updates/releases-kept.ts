@@ -119,7 +119,7 @@ function barredAsFloor(catalogue: Catalogue, version: string): readonly string[]
 function bytesLeft(view: View): Counted {
   for (const { event, before, after } of catalogueWritesOf(view)) {
     const changed = before.packages.find(
-      ({ version, sha256 }) => sha256 !== undefined && (packageOf(after, version)?.sha256 ?? sha256) !== sha256,
+      ({ version, sha256 }) => (packageOf(after, version)?.sha256 ?? sha256) !== sha256,
     )
     if (changed === undefined) continue
     const says = `${changed.version} has other bytes since ${clock(event.at)} than it was published with.`
