@@ -219,12 +219,15 @@ const UPDATE_PACES: Readonly<Record<Pace, readonly Tuning[]>> = {
   mixed: [REALISTIC_UPDATES, QUICK_UPDATES],
 }
 
+/** So many of a drawn cluster may use up their tries of a bad release, one after the other. */
+const MACHINES_IN_TURN = 5
+
 /** A release may try to boot once, as Flatcar has it, or now and then again, which takes its time. */
 const withTries = (tunings: fc.Arbitrary<Tuning>): fc.Arbitrary<Tuning> =>
   fc.tuple(tunings, fc.constantFrom(1, 1, 1, 2, 3)).map(([tuning, bootTries]) => {
     const { bootMs, settleMs, updates } = tuning
     if (updates === undefined || bootTries === 1) return tuning
-    const moreMs = 2 * (bootTries - 1) * (bootMs + updates.healthWithinMs)
+    const moreMs = MACHINES_IN_TURN * (bootTries - 1) * (bootMs + updates.healthWithinMs)
     return { ...tuning, settleMs: settleMs + moreMs, updates: { ...updates, bootTries } }
   })
 
