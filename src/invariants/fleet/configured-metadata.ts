@@ -12,14 +12,15 @@ import { type Counted, held, violated } from '../invariant.ts'
 
 export function registeredAsConfigured(view: View): Counted {
   for (const write of view.writes) {
-    const subject = write.key.startsWith(MACHINES) ? parseKey(write.key) : undefined
-    if (write.kind !== 'store.put' || subject?.kind !== 'presence') continue
+    if (write.kind !== 'store.put' || !write.key.startsWith(MACHINES)) continue
+    const subject = parseKey(write.key)
+    if (subject?.kind !== 'presence') continue
     const said = ifReadable(() => decodeMachine(write.key, subject.machine, write.value))
-    const given = said && machineOf(view.topology, said.host)?.fleet?.metadata
-    const [key, value] =
-      Object.entries(given ?? {}).find(([name, text]) => (said?.metadata.get(name) ?? '') !== text) ?? []
+    if (said === undefined) continue
+    const given = machineOf(view.topology, said.host)?.fleet?.metadata ?? {}
+    const [key, value] = Object.entries(given).find(([name, text]) => (said.metadata.get(name) ?? '') !== text) ?? []
     if (key === undefined) continue
-    const says = `${said?.host} registered at ${clock(write.at)} without its metadata ${key}=${value}.`
+    const says = `${said.host} registered at ${clock(write.at)} without its metadata ${key}=${value}.`
     return violated({ says, at: write.at, events: [write.id] })
   }
   return held(0)

@@ -24,8 +24,8 @@ export function* departuresIn(view: View): Generator<Departure> {
     const started = appliedOf(view).get(step)
     // one that is off or going down already does not hear it, or refuses
     if (started === undefined || answersOf(view).get(step)?.outcome === 'fail') continue
-    if (powerOf(view, machine).firstFrom(started.at)?.kind !== 'machine.off') continue
-    if (offsOf(view, machine).firstFrom(started.at)?.why === 'shutdown') yield { machine, why: 'shutdown', started }
+    const next = powerOf(view, machine).firstFrom(started.at)
+    if (next?.kind === 'machine.off' && next.why === 'shutdown') yield { machine, why: 'shutdown', started }
   }
 }
 

@@ -1,9 +1,8 @@
 import type { Instance, Status } from '../../updates/rollout/instance.ts'
 import { clock } from '../history/clock.ts'
 import type { View } from '../history/view.ts'
-import { both, type Counted, each, held, type Invariant, violated } from '../invariant.ts'
+import { allOf, type Counted, each, held, type Invariant, violated } from '../invariant.ts'
 import { groupOf } from '../rules/catalogue.ts'
-import type { Violation } from '../verdict.ts'
 import { grantsOf, instancesOf, isGrant } from './instances.ts'
 import { entriesAt, entriesOf, type Entry } from './log-entries.ts'
 import { catalogueAt, cataloguesOf } from './releases.ts'
@@ -17,27 +16,27 @@ export const rolloutLogged: Invariant = {
   promise: 'The log of a rollout tells of each update that was granted, has succeeded or has failed.',
   nature: 'safety',
   cases: 'update step',
-  judge: (view) =>
-    both(stepsLogged(view), () => {
-      const wrong = madeUp(view) ?? overwritten(view) ?? stopUntold(view)
-      return wrong ? violated(wrong) : held(0)
-    }),
+  judge: allOf(stepsLogged, nothingMadeUp, nothingOverwritten, stopsLogged),
 }
 
-const stepsLogged = (view: View): Counted =>
-  each(toldOf(view), ({ version: { event, revision }, instance: { machine, track, lastUpdateVersion }, kind }) => {
-    const isIts = (entry: Entry): boolean =>
-      entry.kind === kind &&
-      entry.machine === machine &&
-      (kind !== 'update-granted' || (entry.version ?? lastUpdateVersion) === lastUpdateVersion)
-    if (entriesAt(view, revision).some(isIts)) return undefined
-    const of = kind === 'update-granted' ? ` of ${lastUpdateVersion}` : ''
-    const says = `The log of ${track} has no '${kind}'${of} for ${machine} at ${clock(event.at)} (revision ${revision}).`
-    return { says, at: event.at, events: [event.id] }
-  })
+function stepsLogged(view: View): Counted {
+  return each(
+    toldOf(view),
+    ({ version: { event, revision }, instance: { machine, track, lastUpdateVersion }, kind }) => {
+      const isIts = (entry: Entry): boolean =>
+        entry.kind === kind &&
+        entry.machine === machine &&
+        (kind !== 'update-granted' || (entry.version ?? lastUpdateVersion) === lastUpdateVersion)
+      if (entriesAt(view, revision).some(isIts)) return undefined
+      const of = kind === 'update-granted' ? ` of ${lastUpdateVersion}` : ''
+      const says = `The log of ${track} has no '${kind}'${of} for ${machine} at ${clock(event.at)} (revision ${revision}).`
+      return { says, at: event.at, events: [event.id] }
+    },
+  )
+}
 
 /** A machine succeeds only in what it was granted. */
-function madeUp(view: View): Violation | undefined {
+function nothingMadeUp(view: View): Counted {
   for (const { kind, machine = '', version, event } of [...entriesOf(view).values()].flat()) {
     if (kind !== 'update-succeeded' || typeof version !== 'string') continue
     if (
@@ -47,12 +46,12 @@ function madeUp(view: View): Violation | undefined {
     )
       continue
     const says = `The log says at ${clock(event.at)} that ${machine} has updated to ${version}, which it was never granted.`
-    return { says, at: event.at, events: [event.id] }
+    return violated({ says, at: event.at, events: [event.id] })
   }
-  return undefined
+  return held(0)
 }
 
-function overwritten(view: View): Violation | undefined {
+function nothingOverwritten(view: View): Counted {
   const written = new Map<string, Entry>()
   for (const entry of [...entriesOf(view).values()].flat()) {
     const { key, at, id } = entry.event
@@ -60,13 +59,13 @@ function overwritten(view: View): Violation | undefined {
     written.set(key, entry)
     if (before === undefined || (before.kind === entry.kind && before.machine === entry.machine)) continue
     const says = `The log lost its '${before.kind}' of ${before.machine} at ${clock(at)}: another entry was written in its place.`
-    return { says, at, events: [before.event.id, id] }
+    return violated({ says, at, events: [before.event.id, id] })
   }
-  return undefined
+  return held(0)
 }
 
 /** A stop that is stored together with the record of a machine is no operator's. */
-function stopUntold(view: View): Violation | undefined {
+function stopsLogged(view: View): Counted {
   for (const { catalogue, revision, event } of cataloguesOf(view)) {
     const before = catalogueAt(view, revision - 1)
     const stopped = catalogue?.groups.find(
@@ -75,9 +74,9 @@ function stopUntold(view: View): Violation | undefined {
     if (!event || !stopped || !instancesOf(view).some((known) => known.revision === revision)) continue
     if (entriesAt(view, revision).some(({ kind }) => kind === 'rollout-stopped')) continue
     const says = `The server disabled the updates of ${stopped.track} at ${clock(event.at)}, and its log has no 'rollout-stopped' (revision ${revision}).`
-    return { says, at: event.at, events: [event.id] }
+    return violated({ says, at: event.at, events: [event.id] })
   }
-  return undefined
+  return held(0)
 }
 
 /** What the log calls it when a machine has come to this status. Who is given what it was granted before has no new grant. */
