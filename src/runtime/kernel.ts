@@ -2,7 +2,7 @@
 // differs only in its timers. There is no promise here: a task runs until it must wait, and whoever has its answer
 // resumes it.
 
-import { type Deferred, endRest, type Host, type Reply } from './host.ts'
+import { type Deferred, endRest, type Host } from './host.ts'
 import type { Mailbox } from './mailbox.ts'
 import {
   type Call,
@@ -21,6 +21,7 @@ import {
   type Spawn,
 } from './operation.ts'
 import { Task } from './task.ts'
+import { TaskReply } from './task-reply.ts'
 import { notAnOperation, Thrown } from './thrown.ts'
 import type { Timers } from './timers.ts'
 
@@ -32,30 +33,6 @@ const ARRIVED = Symbol('arrived')
 
 /** What `#interpret` returns when the task has to wait for its answer. */
 const WAIT = Symbol('wait')
-
-class TaskReply implements Reply {
-  readonly #kernel: Kernel
-  readonly #task: Task<unknown>
-  readonly #epoch: number
-
-  constructor(kernel: Kernel, task: Task<unknown>, epoch: number) {
-    this.#kernel = kernel
-    this.#task = task
-    this.#epoch = epoch
-  }
-
-  get open(): boolean {
-    return this.#task.epoch === this.#epoch && this.#task.ending === undefined
-  }
-
-  answer(value: unknown): void {
-    this.#kernel.wake(this.#task, this.#epoch, value)
-  }
-
-  set dropped(callback: () => void) {
-    if (this.open) this.#task.dropped = callback
-  }
-}
 
 export class Kernel {
   readonly timers: Timers

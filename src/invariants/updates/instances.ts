@@ -6,6 +6,7 @@ import { decodeInstance, InstanceCorrupt } from '../../updates/server/instance-c
 import { INSTANCES_PREFIX } from '../../updates/server/keys.ts'
 import { eventsOf } from '../history/kinds.ts'
 import { memoised } from '../history/memo.ts'
+import { timelinesBy } from '../history/timelines.ts'
 import type { View, Write } from '../history/view.ts'
 
 export interface InstanceVersion {
@@ -54,6 +55,12 @@ function withItsGrant(instance: Instance | undefined, previous: Instance | undef
 
 /** From its grant on a machine takes a place in the rollout, until it runs the release or that has failed. */
 const UNDER_WAY: ReadonlySet<Status> = new Set(['UpdateGranted', 'Downloading', 'Downloaded', 'Installed'])
+
+/** All that was ever stored of a machine. */
+export const knownOf = timelinesBy(
+  (view) => Map.groupBy(instancesOf(view), ({ instance, previous }) => (instance ?? previous)?.machine),
+  ({ event }) => event.at,
+)
 
 /** Whether this version is the one in which the machine was granted its update. */
 export const isGrant = ({ instance, previous }: InstanceVersion): boolean =>

@@ -8,15 +8,14 @@ import { clock } from '../history/clock.ts'
 import { heardBy } from '../history/clock-slack.ts'
 import { inForce } from '../history/configurations.ts'
 import { eventsOf } from '../history/kinds.ts'
-import { memoised } from '../history/memo.ts'
 import { stoodStill } from '../history/stood-still.ts'
-import { Timeline } from '../history/timeline.ts'
+import type { Timeline } from '../history/timeline.ts'
 import { traceOf } from '../history/traces.ts'
 import type { View } from '../history/view.ts'
 import { allOf, type Counted, each, type Invariant } from '../invariant.ts'
 import { grantsEndWithReason } from './grants-end.ts'
 import { installsHeard } from './install-heard.ts'
-import { type InstanceVersion, instancesOf } from './instances.ts'
+import { type InstanceVersion, instancesOf, knownOf } from './instances.ts'
 
 type Checked = EventOf<'update.checked'>
 
@@ -35,13 +34,12 @@ export const machinesKnown: Invariant = {
 }
 
 function answeredKnown(view: View): Counted {
-  const known = knownOf(view)
-  return each(known.size === 0 ? [] : answersIn(view), (checked) => {
+  return each(instancesOf(view).length === 0 ? [] : answersIn(view), (checked) => {
     const { machine, track, at, id } = checked
-    const versions = known.get(machine)
+    const versions = knownOf(view, machine)
+    const knownAt = versions.firstFrom(0)?.event.at
     const asked = `${machine} asked for an update of ${track} at ${clock(at)} and was answered, and the update server`
-    if (versions === undefined) return { says: `${asked} never knew it.`, at, events: [id] }
-    const knownAt = versions.firstFrom(0)?.event.at ?? 0
+    if (knownAt === undefined) return { says: `${asked} never knew it.`, at, events: [id] }
     if (knownAt > heardBy(view, at) && isCalm(view, at, heardBy(view, at)))
       return { says: `${asked} did not know it until ${clock(knownAt)}.`, at, events: [id] }
     const wrong = mistaken(view, checked, versions)
@@ -64,7 +62,7 @@ const NOTHING_THERE: Denial = 'error-noPackageFound'
 /** Of an update that failed, was broken off or was never heard of, other promises speak. */
 function isToldToWaitForWhatItRuns(view: View, { machine, why, at }: Checked): boolean {
   if (why !== APP_STATUS.updateInProgress) return false
-  const granted = knownOf(view).get(machine)?.lastUntil(heardBy(view, at))?.instance?.lastUpdateVersion
+  const granted = knownOf(view, machine).lastUntil(heardBy(view, at))?.instance?.lastUpdateVersion
   return granted !== undefined && granted === bootAt(view, machine, at)?.event.version
 }
 
@@ -72,12 +70,6 @@ const bootAt = (view: View, machine: MachineId, at: number): Boot | undefined =>
   bootsOf(view)
     .get(machine)
     ?.findLast(({ event }) => event.at <= at)
-
-/** All that was ever stored of each machine. */
-const knownOf = memoised((view: View): ReadonlyMap<MachineId, Timeline<InstanceVersion>> => {
-  const known = Map.groupBy(instancesOf(view), ({ instance, previous }) => (instance ?? previous)?.machine ?? '')
-  return new Map([...known].map(([machine, versions]) => [machine, new Timeline(versions, ({ event }) => event.at)]))
-})
 
 /** What the server has wrong of a machine that it has just answered; what it stored within a call's time may be right. */
 function mistaken(

@@ -8,7 +8,7 @@ import { eventsAmong } from '../history/kinds.ts'
 import { traceOf } from '../history/traces.ts'
 import type { View } from '../history/view.ts'
 import { type Counted, held, violated } from '../invariant.ts'
-import { instancesOf } from './instances.ts'
+import { knownOf } from './instances.ts'
 
 /** Reports that were still to be sent go first. */
 const CALLS_TO_TELL = 4
@@ -18,9 +18,7 @@ export function failuresToldAtOnce(view: View): Counted {
   for (const { machine, version, at, id } of eventsAmong(view, 'update.failed', 'update.refused')) {
     const dueAt = at + CALLS_TO_TELL * callTimeoutMs
     if (dueAt > view.endedAt || !isCalm(view, at - callTimeoutMs, dueAt)) continue
-    const known = instancesOf(view).findLast(
-      ({ instance, event }) => instance?.machine === machine && event.at <= dueAt,
-    )
+    const known = knownOf(view, machine).lastUntil(dueAt)
     if (!known?.instance?.updateInProgress || known.instance.lastUpdateVersion !== version) continue
     if (known.event.at >= at - CLOCK_SLACK_MS) continue
     // its report may have gone to another track, or it is at the update again
