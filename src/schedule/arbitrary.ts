@@ -32,7 +32,7 @@ import type { Schedule, Step } from './schedule.ts'
 import { stepsArbitrary } from './steps-arbitrary.ts'
 import { apartInTurns } from './turns-arbitrary.ts'
 import { withinFleetLock } from './within-fleetlock.ts'
-import { withoutProcesses } from './without-processes-arbitrary.ts'
+import { asOtherKinds } from './other-kinds-arbitrary.ts'
 
 /** Which times to draw: those of production, short ones that suit containers too, or now the ones and now the others. */
 export type Pace = 'realistic' | 'quick' | 'mixed'
@@ -161,7 +161,7 @@ function schedulesOf(options: ScheduleOptions): fc.Arbitrary<Schedule> {
   const drawn = topology ? whole : whole.map(withDisabledEngines)
   if (units === SAMPLE_UNITS) {
     const ours = drawn.map(withNeededLoaded).map(withHabits).map(withoutDuty)
-    return mayAddUnits ? ours.map(withoutProcesses) : ours
+    return mayAddUnits ? ours.map(asOtherKinds) : ours
   }
   // a person's own units are to run as they are
   const together = maxSteps === undefined ? drawn.map((schedule) => withNeeded(schedule, units.own)) : drawn
@@ -246,9 +246,10 @@ const TOPOLOGIES: readonly fc.WeightedArbitrary<Topology>[] = [
 /** Beside them a machine that asks nobody, which is sound where it runs no units and has a group to itself. */
 const WITH_LONER: fc.WeightedArbitrary<Topology> = {
   weight: 3,
-  arbitrary: fc.constant({
-    machines: [...cluster({ both: 3 }).machines, { id: 'm3', roles: ['worker'], group: 'alone', strategy: 'reboot' }],
-  }),
+  // without a member of its own, a machine's best effort is to ask nobody
+  arbitrary: fc.constantFrom('reboot' as const, 'best-effort' as const).map((strategy) => ({
+    machines: [...cluster({ both: 3 }).machines, { id: 'm3', roles: ['worker'], group: 'alone', strategy }],
+  })),
 }
 
 /** Every machine asks a FleetLock server, as on Fedora CoreOS. That knows no group without a name. */

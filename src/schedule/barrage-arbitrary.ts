@@ -1,7 +1,7 @@
 // Draws a barrage: a busy cluster, in which the same few things go wrong again and again, each time just after a step of one program.
 //
 // Two writes of a program are milliseconds apart, and one aimed fault hardly ever comes between just the two that matter. But most of
-// what a trial costs is to bring the cluster up and to rest, so a dozen tries in one trial cost little more than one. And they meet
+// what a trial costs is to bring the cluster up and to rest, so several tries in one trial cost little more than one. And they meet
 // programs that are still recovering from the try before, which is where code runs that nothing else reaches.
 
 import fc from 'fast-check'

@@ -99,16 +99,17 @@ export function rebootedWhileHeldUp({ topology, tuning }: Schedule, chance: numb
   const others = able.filter((other) => other.group === group && other !== spec)
   const other = others[below(others.length)]
   const { callTimeoutMs, goodAfterMs, lockBackoffMs } = tuning
-  const laterMs = below(Math.ceil(callTimeoutMs / 2))
-  // its daemon pauses before it goes on; a server gives a request up, and the machine relies on that
-  const pauseMs = lockCallsOf(spec) === 'writes' ? lockBackoffMs : 0
+  const halfMs = Math.ceil(callTimeoutMs / 2)
+  const laterMs = below(halfMs)
+  // Its daemon pauses before it goes on. A server gives a request up, and the machine relies on that: one only outlasts the next order.
+  const [leastMs, moreMs] = lockCallsOf(spec) === 'writes' ? [lockBackoffMs, halfMs] : [laterMs, halfMs - laterMs]
   const back = (plusMs: number) => ({ on: 'boot.good' as const, machine, plusMs })
   return [
     { when: { at: 0 }, do: 'ask-reboot', machine },
     {
       when: { on: 'boot.started', machine, plusMs: below(goodAfterMs) },
       ...{ do: 'lose-answer', machine, calls: lockCallsOf(spec), applied: true },
-      ...{ lateMs: 1 + pauseMs + below(Math.ceil(callTimeoutMs / 2)), count: 1, forMs: 2 * goodAfterMs },
+      ...{ lateMs: 1 + leastMs + below(moreMs), count: 1, forMs: 2 * goodAfterMs },
     },
     { when: back(laterMs), do: below(2) === 0 ? 'ask-reboot' : 'operator-reboot', machine },
     ...(other ? [{ when: back(laterMs + below(callTimeoutMs)), do: 'ask-reboot' as const, machine: other.id }] : []),

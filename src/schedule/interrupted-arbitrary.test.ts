@@ -37,7 +37,7 @@ describe('an interruption', () => {
     expect(new Set(firsts.map((step) => step.do))).toEqual(
       new Set(['power-cut', 'crash-daemon', 'lose-answer', 'slow-link']),
     )
-    const followed = drawn.filter(({ length }) => length === 2).length
+    const followed = drawn.filter((steps) => steps.some((step) => step.do === 'compact')).length
     expect(followed).toBeGreaterThan(100)
     expect(followed).toBeLessThan(200)
   })
@@ -50,7 +50,7 @@ describe('an interruption', () => {
 test('the update server is hit as a machine asks it or reports to it, and loses answers only where it has a store', () => {
   const hit = (setting: Parameters<typeof serverInterrupted>[0]) =>
     fc.sample(serverInterrupted(setting) ?? fc.constant([]), { seed: 1, numRuns: 100 }).flat()
-  const all = hit(ofAll)
+  const all = hit(ofAll).filter((step) => step.do !== 'publish')
   for (const step of all) expect(step).toMatchObject({ when: { machine: expect.stringMatching(/^m[34]$/) } })
   const steps = all.filter((step) => step.do === 'impair-updates')
   // and now and then that machine has trouble of its own meanwhile

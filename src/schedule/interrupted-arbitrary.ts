@@ -3,13 +3,15 @@
 // one, and nobody tells it what became of that.
 
 import fc from 'fast-check'
+import { reboots } from '../actions/ask-reboot.ts'
 import { lostCalls } from '../faults/lose-answer.ts'
 import { delayOf } from '../faults/slowed.ts'
 import type { Setting } from '../machine/setting.ts'
 import { membersOf, updatersOf } from '../machine/topology.ts'
 import { DAY_MS } from './duration-text.ts'
-import type { Operation, Step, When } from './schedule.ts'
-import { waysIn } from './ways.ts'
+import { releaseArbitrary } from './releases-arbitrary.ts'
+import type { Operation, Step, TriggerEvent, When } from './schedule.ts'
+import { LOCK_TRIGGERS, waysIn } from './ways.ts'
 
 const HITS = ['power-cut', 'crash-daemon', 'lose-answer'] as const
 
@@ -17,10 +19,8 @@ const HITS = ['power-cut', 'crash-daemon', 'lose-answer'] as const
  * A machine loses its power, its program or an answer in the middle of something. Every second time something else happens before it is
  * back: what it was about may be out of date by then. Undefined: nothing there does anything that could be interrupted.
  */
-export function interrupted(
-  { topology, tuning }: Setting,
-  any: fc.Arbitrary<Operation>,
-): fc.Arbitrary<readonly Step[]> | undefined {
+export function interrupted(setting: Setting, any: fc.Arbitrary<Operation>): fc.Arbitrary<readonly Step[]> | undefined {
+  const { topology, tuning } = setting
   const ways = waysIn(topology)
   if (ways.length === 0) return undefined
   const { callTimeoutMs, bootMs, goodAfterMs } = tuning
@@ -35,8 +35,9 @@ export function interrupted(
         lost: lostCalls(calls, tuning),
         count: fc.integer({ min: 1, max: 3 }),
         then: fc.option(fc.record({ operation: any, laterMs: fc.nat({ max: callTimeoutMs }) }), { freq: 2 }),
+        causeOf: causes(setting),
       })
-      .map(({ on, machine, plusMs, forMs, how, lost, count, then }) => {
+      .map(({ on, machine, plusMs, forMs, how, lost, count, then, causeOf }) => {
         const when: When = { on, machine, plusMs }
         const hits: Readonly<Record<typeof how, () => Step>> = {
           'power-cut': () => ({ when, do: 'power-cut', machine, forMs }),
@@ -51,12 +52,24 @@ export function interrupted(
             forMs,
           }),
         }
-        const fault = hits[how]()
-        return then === null
-          ? [fault]
-          : [fault, { when: { ...when, plusMs: plusMs + then.laterMs }, ...then.operation }]
+        const next = then === null ? [] : [{ when: { ...when, plusMs: plusMs + then.laterMs }, ...then.operation }]
+        return [hits[how](), ...next, ...causeOf(on, machine)]
       }),
   )
+}
+
+/** What brings a machine to a step of its way that it would mostly never take: a reboot, or a release that it falls back from. */
+function causes(setting: Setting): fc.Arbitrary<(on: TriggerEvent, machine: string) => readonly Step[]> {
+  const when = { at: 0 }
+  const bad = releaseArbitrary(setting, fc.constant({ at: setting.tuning.callTimeoutMs }), {
+    behaviours: fc.constant('never-boots'),
+    waitsMs: fc.constant(Math.ceil(setting.tuning.callTimeoutMs / 10)),
+  })
+  return bad.map((release) => (on, machine) => {
+    if (on === 'update.rolled-back') return release
+    const needsReboot = on === 'fleet.joined' || LOCK_TRIGGERS.includes(on)
+    return needsReboot && reboots(setting.topology).includes(machine) ? [{ when, do: 'ask-reboot', machine }] : []
+  })
 }
 
 /**
@@ -84,12 +97,15 @@ export function serverInterrupted(setting: Setting): fc.Arbitrary<readonly Step[
       plusMs: fc.nat({ max: 20 }),
       forMs: fc.integer({ min: 1, max: 3 * tuning.callTimeoutMs }),
       trouble: fc.option(fc.record({ part: fc.nat({ max: 100 }), of: engineTrouble(setting) }), { freq: 2 }),
+      causeOf: causes(setting),
     })
-    .map(({ way: { on, how }, machine, plusMs, forMs, trouble }) => {
+    .map(({ way: { on, how }, machine, plusMs, forMs, trouble, causeOf }) => {
       const fails: Step = { when: { on, machine, plusMs }, do: 'impair-updates', how, forMs }
-      if (trouble === null) return [fails]
+      // after a reboot that was asked for there is nothing to report
+      const cause = on === 'boot.good' ? [] : causeOf(on, machine)
+      if (trouble === null) return [fails, ...cause]
       const laterMs = Math.floor((trouble.part * forMs) / 100)
-      return [fails, { when: { on, machine, plusMs: plusMs + laterMs }, ...trouble.of(machine) }]
+      return [fails, { when: { on, machine, plusMs: plusMs + laterMs }, ...trouble.of(machine) }, ...cause]
     })
 }
 

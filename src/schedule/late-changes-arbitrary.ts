@@ -6,6 +6,7 @@
 import { reboots } from '../actions/ask-reboot.ts'
 import { mostDrawn, sparing } from '../actions/set-max.ts'
 import { hasFleet, membersOf } from '../machine/topology.ts'
+import { askedAfterHours } from './after-hours-arbitrary.ts'
 import { afterBadRelease } from './bad-release-arbitrary.ts'
 import { below, inTurn, oneOf, scattered } from './chance.ts'
 import { leasesEnded } from './ended-leases-arbitrary.ts'
@@ -39,7 +40,7 @@ import { movedAndBack } from './other-channel-arbitrary.ts'
 import { keptClosed, regrouped } from './regrouped-arbitrary.ts'
 import { delayed } from './releases-arbitrary.ts'
 import type { Schedule, Step } from './schedule.ts'
-import { contradicted, otherWindow, relabelled, withdrawnAfterAll } from './second-thoughts-arbitrary.ts'
+import { contradicted, otherWindow, relabelled, switchedOn, withdrawnAfterAll } from './second-thoughts-arbitrary.ts'
 import { signaturesRequired } from './signatures-arbitrary.ts'
 import { stoppedAtRest } from './stopped-at-rest-arbitrary.ts'
 import { turnedAway } from './turned-away-arbitrary.ts'
@@ -118,6 +119,8 @@ const STORIES: readonly (readonly [Story, Share])[] = [
   [cutOffOnTrial, oneIn(24, 125)],
   [contradicted, oneIn(6, 60, 3)],
   [otherWindow, lots(9)],
+  [askedAfterHours, oneIn(4, 187)],
+  [switchedOn, oneIn(2, 184)],
   [askedElsewhere, oneIn(8, 64, 0)],
   [backAsGivenUp, oneIn(8, 64, 1)],
   [outOfTheBlue, oneIn(8, 64, 2)],

@@ -32,12 +32,14 @@ export function meanwhile({ topology, tuning, steps }: Schedule, chance: number)
   const isIdle = way.daemon === 'update engine' && (tuning.updates?.periodicMs ?? 0) > 4 * callTimeoutMs
   const instants = isIdle ? onItsWay : pick([orders.map(({ when }) => when), onItsWay, []])
   const from = pick(instants ?? []) ?? { at: below(4 * callTimeoutMs) }
+  const isOfFleetLock = way.daemon === 'lock daemon' && calls === 'requests'
   const held: Step = {
     ...{ when: from, do: 'lose-answer', machine, calls, applied: below(2) === 0, heldMs },
-    ...(below(2) === 0 && { oneIn: 2 }),
+    ...(below(2) === 0 && !isOfFleetLock && { oneIn: 2 }),
     forMs: way.daemon === 'lock daemon' ? reconcileMs + 2 * callTimeoutMs : 4 * callTimeoutMs,
   }
-  const nth = 1 + below(3)
+  // a client of FleetLock makes one request or two in that time
+  const nth = 1 + below(isOfFleetLock ? 1 : 3)
   const then = (plusMs: number): When => ({ on: 'answer.lost', machine, ...(nth > 1 && { nth }), plusMs })
   const soon = below(Math.ceil(heldMs / 2))
   const restart: Step = {

@@ -34,7 +34,7 @@ export function firstRelease(setting: Setting, releases = anyReleases(setting)):
   return fc
     .record({ release, policy: fc.option(policies, { freq: 2, nil: undefined }), track: fc.constantFrom(...tracks) })
     .map(({ release: steps, policy, track }) => [
-      ...ownChannels(topology).map((channel): Step => ({ when: { at: 0 }, do: 'add-channel', channel })),
+      ...addOwnChannels(topology),
       ...(policy ? [{ when: { at: 0 }, ...policy, track }] : []),
       ...steps,
     ])
@@ -88,9 +88,12 @@ const asBefore = (step: Step): Step =>
   step.do === 'publish' || step.do === 'promote' ? { ...step, version: BEFORE } : step
 
 /** Those that machines follow outside of the order of promotion. */
-const ownChannels = ({ machines }: Topology): readonly string[] => [
+export const ownChannels = ({ machines }: Topology): readonly string[] => [
   ...new Set(machines.flatMap(({ channel }) => (channel && !CHANNEL_ORDER.includes(channel) ? [channel] : []))),
 ]
+
+export const addOwnChannels = (topology: Topology): readonly Step[] =>
+  ownChannels(topology).map((channel) => ({ when: { at: 0 }, do: 'add-channel', channel }))
 
 export const delayed = (when: When, ms: number): When =>
   'at' in when ? { at: when.at + ms } : { ...when, plusMs: when.plusMs + ms }

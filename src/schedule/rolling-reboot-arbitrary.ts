@@ -18,6 +18,9 @@ const ONE_IN = 10
 /** More would only take longer. */
 const MOST_MACHINES = 3
 
+/** Longer than any trial. */
+const NEVER_MS = 1_000_000_000
+
 /** Undefined: it is not this schedule's turn, or its cluster has no machines for that. */
 export function asRollingReboot(schedule: Schedule): Schedule | undefined {
   const { topology, tuning } = schedule
@@ -35,10 +38,14 @@ export function asRollingReboot(schedule: Schedule): Schedule | undefined {
   // a boot is good in spite of a replica that is silent for longer
   const slowMs = Math.min(rebootMs + next(rebootMs), Math.floor(0.8 * answersWithinMs(tuning)))
   const slowly = next(3) === 0 ? 'to start' : 'to answer'
+  // nor may one that is broken hold up all reboots
+  const isBroken = (index: number): boolean => index === replicas - 1 && below(8, chance, 185) === 0
   const units =
     below(5, chance, 122) === 0
       ? [globalReplica(slowMs)]
-      : Array.from({ length: replicas }, (_, index) => replica(index + 1, slowly, slowMs))
+      : Array.from({ length: replicas }, (_, index) =>
+          isBroken(index) ? replica(index + 1, 'to answer', NEVER_MS) : replica(index + 1, slowly, slowMs),
+        )
   const starts = units.map(({ name: unit, text: file }): Step => ({
     when: { at: 0 },
     do: 'start-unit',
@@ -51,8 +58,17 @@ export function asRollingReboot(schedule: Schedule): Schedule | undefined {
     return { when: { at }, do: 'ask-reboot', machine }
   })
   const way = heir === undefined || next(2) === 0 ? backAgain(first) : takingOver(heir)
-  return { ...schedule, steps: [...starts, ...asks, ...troubleOn(way, slowMs, callTimeoutMs, next)] }
+  const troubles =
+    next(4) === 0 ? hardOfHearing(machines, rebootMs + slowMs) : troubleOn(way, slowMs, callTimeoutMs, next)
+  return { ...schedule, steps: [...starts, ...asks, ...troubles] }
 }
+
+/** Each machine that is back has to ask whether the replicas are. Some answers get through, or it would not get as far as asking that. */
+const hardOfHearing = (machines: readonly string[], forMs: number): readonly Step[] =>
+  machines.map((machine) => ({
+    when: { on: 'fleet.joined', machine, plusMs: 0 },
+    ...{ do: 'lose-answer', machine, calls: 'reads', applied: false, oneIn: 3, forMs },
+  }))
 
 /** The machines that take part. None where they may wait for a window, or where the cluster is there for another story. */
 function rollingIn(topology: Topology): readonly string[] {

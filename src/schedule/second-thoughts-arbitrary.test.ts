@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals'
 import { QUICK_UPDATES } from '../machine/tuning.ts'
 import { cluster } from './arbitrary.ts'
 import type { Schedule, Step } from './schedule.ts'
-import { contradicted, otherWindow, relabelled, withdrawnAfterAll } from './second-thoughts-arbitrary.ts'
+import { contradicted, otherWindow, relabelled, switchedOn, withdrawnAfterAll } from './second-thoughts-arbitrary.ts'
 
 const scheduleOf = (...steps: readonly Step[]): Schedule => ({
   ...({ seatrial: 'schedule', version: 1, seed: 1 } as const),
@@ -57,3 +57,20 @@ test('only a machine that has a window is given another one', () => {
   expect(otherWindow(plain, 0)).toEqual([])
   expect(otherWindow({ ...plain, topology: { machines } }, 0)).toMatchObject([{ do: 'configure', machine: 'm1' }])
 })
+
+test.each(['etcd-lock', 'fleetlock'] as const)(
+  'a machine that came switched off joins its group in %s, and is then asked to reboot',
+  (strategy) => {
+    const plain = scheduleOf()
+    const machines = plain.topology.machines.map((spec) => ({
+      ...spec,
+      group: 'all',
+      strategy: spec.id === 'm1' ? ('off' as const) : strategy,
+    }))
+    expect(switchedOn(plain, 0)).toEqual([])
+    expect(switchedOn({ ...plain, topology: { machines } }, 0)).toMatchObject([
+      { do: 'configure', machine: 'm1', strategy },
+      { do: 'ask-reboot', machine: 'm1' },
+    ])
+  },
+)

@@ -3,7 +3,7 @@
 
 import { endOf } from '../actions/publish.ts'
 import { nextVersion } from '../actions/versions.ts'
-import { firstFleetOf } from '../machine/topology.ts'
+import { firstFleetOf, membersOf, updatersOf } from '../machine/topology.ts'
 import { turnMs } from '../machine/tuning.ts'
 import { below, inTurn, oneOf } from './chance.ts'
 import { delayed } from './releases-arbitrary.ts'
@@ -103,6 +103,20 @@ function against(step: Step, { steps, tuning: { callTimeoutMs } }: Schedule): re
     default:
       return []
   }
+}
+
+/** A machine that came with its reboots switched off is to take the lock from now on, and is then asked to reboot. */
+export function switchedOn({ topology, tuning: { callTimeoutMs } }: Schedule, chance: number): readonly Step[] {
+  const updaters = updatersOf(topology)
+  const off = topology.machines.filter(({ id, strategy }) => strategy === 'off' && updaters.includes(id))
+  const { id: machine, group } = oneOf(off, chance, 181) ?? {}
+  if (machine === undefined || membersOf(topology).length === 0) return []
+  const isServed = topology.machines.some((other) => other.group === group && other.strategy === 'fleetlock')
+  const at = below(4 * callTimeoutMs, chance, 182)
+  return [
+    { when: { at }, do: 'configure', machine, strategy: isServed ? 'fleetlock' : 'etcd-lock' },
+    { when: { at: at + callTimeoutMs + below(4 * callTimeoutMs, chance, 183) }, do: 'ask-reboot', machine },
+  ]
 }
 
 /** A machine that came with a reboot window is given another one, which is open for most of the day. */

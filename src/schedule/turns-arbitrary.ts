@@ -5,7 +5,7 @@
 import { reboots } from '../actions/ask-reboot.ts'
 import { hasFleet, type MachineSpec, majorityOf, membersOf, type Topology } from '../machine/topology.ts'
 import { edgesOf } from './own-times.ts'
-import { below, scattered } from './chance.ts'
+import { scattered } from './chance.ts'
 import type { Schedule, Step } from './schedule.ts'
 import { busyMs } from './workload-arbitrary.ts'
 
@@ -34,7 +34,7 @@ export function apartInTurns(schedule: Schedule): Schedule {
     case 2:
       return { ...schedule, topology: lastAfterOthers(schedule) }
     case 3:
-      return waitsOnLossyLink({ ...schedule, topology: lastAfterOthers(schedule) }, chance)
+      return waitsOnLossyLink({ ...schedule, topology: lastAfterOthers(schedule) })
     case 4:
       return { ...schedule, steps: [...offItsWindow(schedule, chance), ...schedule.steps] }
     case 5:
@@ -69,14 +69,13 @@ function lastAfterOthers({ topology, steps }: Schedule): Topology {
   return { machines: topology.machines.map((machine) => (machine === last ? { ...machine, after } : machine)) }
 }
 
-/** Whoever comes after others has to ask how far they are, again and again: every second of its calls is lost. */
-function waitsOnLossyLink(schedule: Schedule, chance: number): Schedule {
+/** Whoever comes after others has to ask how far they are, again and again: every second of its reads is lost. It writes nothing meanwhile. */
+function waitsOnLossyLink(schedule: Schedule): Schedule {
   const machine = schedule.topology.machines.find(({ after }) => after !== undefined)?.id
   if (machine === undefined || membersOf(schedule.topology).length === 0) return schedule
-  const calls = below(2, chance, 1) === 0 ? 'reads' : 'writes'
   const lossy: Step = {
     when: { at: 0 },
-    ...{ do: 'lose-answer', machine, calls, applied: true, oneIn: 2, forMs: busyMs(schedule) },
+    ...{ do: 'lose-answer', machine, calls: 'reads', applied: true, oneIn: 2, forMs: busyMs(schedule) },
   }
   return { ...schedule, steps: [lossy, ...schedule.steps] }
 }

@@ -6,7 +6,7 @@ import { simWorld } from '../worlds/sim/sim-world.ts'
 import { cluster } from './arbitrary.ts'
 import { fleetTimes, inZones } from './fleet-arbitrary.ts'
 import type { Schedule, Step } from './schedule.ts'
-import { withoutProcesses } from './without-processes-arbitrary.ts'
+import { asOtherKinds } from './other-kinds-arbitrary.ts'
 
 const PLAIN = '[Service]\nExecStart=/usr/bin/app\n'
 
@@ -15,10 +15,10 @@ function endings(file: string): ReadonlySet<string> {
   const setting = { topology: inZones(cluster({ both: 3 }), [], new Map()), tuning: fleetTimes(QUICK) }
   const steps: readonly Step[] = [
     { when: { at: 0 }, do: 'start-unit', machine: 'm0', unit: 'db.service', file },
-    { when: { at: 3_000 }, do: 'wait' },
+    { when: { at: 10_000 }, do: 'wait' },
   ]
   const all = Array.from({ length: 100 }, (_, seed) =>
-    withoutProcesses({ seatrial: 'schedule', version: 1, seed, ...setting, steps }),
+    asOtherKinds({ seatrial: 'schedule', version: 1, seed, ...setting, steps, expect: { violated: [], notRunning: ['db.service'] } }),
   )
   return new Set([...new Map(all.map((each) => [JSON.stringify(each.steps), each])).values()].map(ending))
 }
@@ -30,13 +30,15 @@ function ending(schedule: Schedule): string {
   return [...new Map(shown.map(({ unit, sub }) => [unit, `${unit} ${sub}`])).values()].toSorted().join(', ')
 }
 
-test('a plain service is now and then active without a process, or started by a timer', () =>
+test('a plain service is now and then active without a process, started by a timer, or a job that ends', () =>
   expect(endings(PLAIN)).toEqual(
-    new Set(['db.service running', 'db.service exited', 'db.service running, db.timer running']),
+    new Set(['db.service running', 'db.service exited', 'db.service dead', 'db.service running, db.timer running']),
   ))
 
 test('a global one gets no timer, which could not follow it', () =>
-  expect(endings(`${PLAIN}\n[X-Fleet]\nGlobal=true\n`)).toEqual(new Set(['db.service running', 'db.service exited'])))
+  expect(endings(`${PLAIN}\n[X-Fleet]\nGlobal=true\n`)).toEqual(
+    new Set(['db.service running', 'db.service exited', 'db.service dead']),
+  ))
 
 test('one with more settings stays as it is', () =>
   expect(endings(`${PLAIN}Restart=always\n`)).toEqual(new Set(['db.service running'])))

@@ -1,15 +1,15 @@
-// Nearly all drawn units are a process that runs for as long as they are active, and code that takes the one for the other gets by with
-// them. Here the same stories are told of units that are active without a process.
+// Nearly all drawn units are a process that runs until it is stopped, and code that knows no other kind gets by with them. Here the same
+// stories are told of units that are active without a process, and of jobs that end.
 
 import { below, scattered } from './chance.ts'
 import { excusing } from './fleet-arbitrary.ts'
 import type { Schedule, Step } from './schedule.ts'
 
-/** Each of the two ways is that of one schedule in so many. */
+/** Each kind is that of one schedule in so many. */
 const ONE_IN = 16
 
-export function withoutProcesses(schedule: Schedule): Schedule {
-  const rewrite = [asSwitches, behindTimers][below(ONE_IN, scattered(schedule.seed), 160)]
+export function asOtherKinds(schedule: Schedule): Schedule {
+  const rewrite = [asSwitches, behindTimers, asJobs][below(ONE_IN, scattered(schedule.seed), 160)]
   return rewrite && schedule.tuning.fleet ? rewrite(schedule) : schedule
 }
 
@@ -19,9 +19,20 @@ const PLAIN = /^\[Service\]\nExecStart=\/usr\/bin\/app(?: --stop-ms \d+)?\n(?!\w
 /** As one that takes an address or mounts a volume. Its stop is within the time limit of any pace. */
 const SWITCH = '[Service]\nType=oneshot\nRemainAfterExit=yes\nExecStart=/usr/bin/true\nExecStop=/usr/bin/sleep 0.4\n'
 
-function asSwitches(schedule: Schedule): Schedule {
+const asSwitches = (schedule: Schedule): Schedule => withService(schedule, SWITCH)
+
+/** Each works for so many calls' time: most faults come and go meanwhile. */
+const JOB_CALLS = 8
+
+const asJobs = (schedule: Schedule): Schedule =>
+  withService(
+    schedule,
+    `[Service]\nExecStart=/usr/bin/app --exit 0 --after-ms ${JOB_CALLS * schedule.tuning.callTimeoutMs}\n`,
+  )
+
+function withService(schedule: Schedule, section: string): Schedule {
   const rewritten = (step: Step): Step =>
-    'file' in step && step.file !== undefined ? { ...step, file: step.file.replace(PLAIN, SWITCH) } : step
+    'file' in step && step.file !== undefined ? { ...step, file: step.file.replace(PLAIN, section) } : step
   return { ...schedule, steps: schedule.steps.map(rewritten) }
 }
 
