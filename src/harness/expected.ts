@@ -36,6 +36,7 @@ export function expectedOf({ topology, steps, expect }: Schedule): Expected {
     hungServers: byNumber(steps, hungServer),
     outages: byNumber(steps, takenOut),
     slowWatches: byNumber(steps, (step) => (step.do === 'slow-watches' ? step.machine : undefined)),
+    delaysMs: byNumber(steps, delayMs),
     lingersMs: byNumber(steps, (step) => (step.do === 'lose-answer' ? (step.lateMs ?? step.heldMs) : undefined)),
     revokes: byNumber(steps, (step) =>
       step.do === 'revoke-leases' ? registeredAs(topology, step.machine) : undefined,
@@ -71,6 +72,11 @@ function askedOfLock(step: Step, topology: Topology): AskedOfLock | undefined {
 function hungServer(step: Step): string | undefined {
   if (!('how' in step) || step.how !== 'hung') return undefined
   return step.do === 'impair-fleetlock' ? FLEETLOCK_HOST : UPDATES_HOST
+}
+
+function delayMs(step: Step): number | undefined {
+  if (step.do === 'slow-link') return 2 * (step.delayMs + (step.jitterMs ?? 0))
+  return step.do === 'slow-watches' ? step.delayMs : undefined
 }
 
 function takenOut(step: Step): TakenOut | undefined {

@@ -54,9 +54,12 @@ export function mayBeEarly(view: View, { machine, at }: EndedSession): boolean {
   return wasRevoked(view, machine, at) || wakingsIn(view).hasBetween(at - ttlMs, at + view.tuning.callTimeoutMs)
 }
 
-/** What went on since then may still cost a machine its claims: two lifetimes of a lease earlier. The first boots cost none. */
-export const leasesBefore = ({ phases, tuning }: View, at: number): number =>
-  Math.max((phases.get('storm')?.at ?? 0) + 1, at - 2_000 * (tuning.fleet?.ttlSeconds ?? 0))
+/** Other boots disturb a cluster. These cost nobody a session, a claim or the lead. */
+export const afterFirstBoots = ({ phases }: View): number => (phases.get('storm')?.at ?? 0) + 1
+
+/** What went on since then may still cost a machine its claims: two lifetimes of a lease earlier. */
+export const leasesBefore = (view: View, at: number): number =>
+  Math.max(afterFirstBoots(view), at - 2_000 * (view.tuning.fleet?.ttlSeconds ?? 0))
 
 const wakingsIn = memoised(
   (view) => new Timeline(eventsAmong(view, 'store.member', 'store.leader', 'step.mended'), ({ at }) => at),

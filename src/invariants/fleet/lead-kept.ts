@@ -4,6 +4,7 @@ import { isCalm } from '../history/calm.ts'
 import { clock } from '../history/clock.ts'
 import type { View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
+import { afterFirstBoots } from './ended-sessions.ts'
 import { registryAt } from './registry-history.ts'
 
 /** The first term, and that of a newer engine which deposes an older one, need no disturbance. */
@@ -30,11 +31,11 @@ export const leadKept: Invariant = {
   },
 }
 
-/** After an outage sessions run out one by one, and the lead may pass through all of them. The first boots leave none behind. */
-function earliestCause({ tuning: { fleet, callTimeoutMs }, phases }: View, at: number): number {
+/** After an outage sessions run out one by one, and the lead may pass through all of them. */
+function earliestCause(view: View, at: number): number {
+  const { fleet, callTimeoutMs } = view.tuning
   const leaseMs = 1_000 * Math.max(fleet?.ttlSeconds ?? 0, fleet?.engineTtlSeconds ?? 0)
-  const afterBoots = (phases.get('storm')?.at ?? 0) + 1
-  return Math.max(at - leaseMs - 2 * callTimeoutMs, Math.min(at, afterBoots))
+  return Math.max(at - leaseMs - 2 * callTimeoutMs, Math.min(at, afterFirstBoots(view)))
 }
 
 /** The writes with which they began. An engine that writes its own name again, to renew it, begins none. */

@@ -1,5 +1,5 @@
 import type { EventOf } from '../../history/event.ts'
-import { isCalm, isCalmButForLeases } from '../history/calm.ts'
+import { isCalm, isNearlyCalm } from '../history/calm.ts'
 import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
 import { clock } from '../history/clock.ts'
 import { eventsAmong, eventsOf } from '../history/kinds.ts'
@@ -9,7 +9,7 @@ import { each, type Invariant } from '../invariant.ts'
 import type { Violation } from '../verdict.ts'
 import { fencedOf } from './by-subject.ts'
 import { copiesOn } from './copies.ts'
-import { type EndedSession, endedSessionsIn } from './ended-sessions.ts'
+import { afterFirstBoots, type EndedSession, endedSessionsIn } from './ended-sessions.ts'
 import { goesDown } from './going-down.ts'
 import { registryDuring, unitOf } from './registry-history.ts'
 import { killsIn } from './stops.ts'
@@ -60,10 +60,15 @@ function tooSoon(view: View, loss: Loss): Violation | undefined {
   const ttlMs = 1_000 * ttlSeconds
   const calmUntil = at - (ttlMs / 2 - (loss.kind === 'session ended' ? 0 : fenceMs))
   // a call that was lost is waited for until its time is up, which may be longer than a session
-  if (!isCalmButForLeases(view, at - Math.max(ttlMs, 2 * view.tuning.callTimeoutMs), calmUntil)) return undefined
+  const from = Math.max(afterFirstBoots(view), at - Math.max(ttlMs, 2 * view.tuning.callTimeoutMs))
+  if (at < from || !isNearlyCalm(view, from, calmUntil)) return undefined
   const isEarly = wasRevoked(view, machine, at)
   if (isEarly && (loss.kind === 'session ended' || loss.kind === 'fleet.joined')) return undefined
-  const nothing = isEarly ? 'nothing but the early end of its lease' : 'nothing'
+  const nothing = isEarly
+    ? 'nothing but the early end of its lease'
+    : isCalm(view, from, calmUntil)
+      ? 'nothing'
+      : 'nothing much'
   const says = `${machine} ${did(loss)} at ${clock(at)}, though ${nothing} had disturbed the cluster until ${clock(calmUntil)}, and a session lasts ${ttlSeconds} s.`
   return { says, at, events: [id] }
 }

@@ -1,10 +1,10 @@
 // Moments before a run settles at which a fleet has had all the time that it needs. What is wrong then may be gone by the end, since
 // operators change their minds and machines reboot.
 
-import { PREFIX } from '../../fleet/registry/keys.ts'
+import { PREFIX, STATES } from '../../fleet/registry/keys.ts'
 import type { Snapshot } from '../../fleet/snapshot.ts'
 import type { Event, MachineId } from '../../history/event.ts'
-import { hasFleet } from '../../machine/topology.ts'
+import { hasFleet, registeredAs } from '../../machine/topology.ts'
 import { fleetAtRestMs } from '../../machine/tuning.ts'
 import { isCalm } from '../history/calm.ts'
 import { memoised } from '../history/memo.ts'
@@ -52,6 +52,7 @@ export function quietMoments(
   // the next event is often a fault, which counts from a moment before it is told
   const hadItsTime = (since: number, until: number): boolean =>
     wasCalm(since, until) || wasCalm(since, until - view.tuning.callTimeoutMs - 1)
+  const lostId = lost && registeredAs(view.topology, lost)
   const registry = new RegistryAt(view)
   const state = new FleetState(view.topology, registry)
   const off = new Set<MachineId>(view.topology.machines.flatMap(({ id, spare }) => (spare === true ? [id] : [])))
@@ -73,7 +74,7 @@ export function quietMoments(
     }
     if (event.kind === 'machine.on') off.delete(event.machine)
     registry.at = event.at
-    if (state.see(event)) [last, isSeen] = [event, false]
+    if (state.see(event) && !isStateOf(event, lostId)) [last, isSeen] = [event, false]
   }
   return moments
 }
@@ -94,4 +95,9 @@ class RegistryAt {
   get snapshot(): Snapshot {
     return registryAsOf(this.#view, this.at) ?? new JudgedRegistry().snapshot
   }
+}
+
+/** A machine that hears no answers says the same of its units again and again. Nobody has to act on that. */
+function isStateOf(event: Event, id: MachineId | undefined): boolean {
+  return id !== undefined && event.kind === 'store.put' && event.key.startsWith(STATES) && event.key.endsWith(`/${id}`)
 }

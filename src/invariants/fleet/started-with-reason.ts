@@ -81,6 +81,11 @@ function hasNewDaemon(view: View, rerun: Rerun): boolean {
   if (daemon === undefined || daemon.at < began - callTimeoutMs) return false
   // no daemon before it can have begun that start
   if (daemon.at < began && daemonsOf(view, again.machine).lastBefore(daemon.at) === undefined) return false
+  if (file.requirements.global) {
+    // no claim tells of that, but undisturbed it takes a few calls
+    const takenAt = daemon.at + 3 * callTimeoutMs
+    return ended.end.at < takenAt || !isCalm(view, daemon.at + callTimeoutMs / 2, takenAt)
+  }
   return !claimsOn(view, placeOf({ unit: file.name, machine: id })).hasBetween(daemon.at, ended.end.at - callTimeoutMs)
 }
 

@@ -2,6 +2,7 @@
 // machine was to start them. A fold, a part of fleet-state.ts.
 
 import type { Event, EventOf, MachineId } from '../../history/event.ts'
+import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
 import { toldBy } from '../history/told-by.ts'
 import { placeOf } from './by-subject.ts'
 import { isStarting } from './shown-units.ts'
@@ -25,6 +26,10 @@ export class UnitProcesses {
   readonly #startedOnce = new Set<string>()
   /** Units that a machine's fence killed, and that nobody has tried to start there since. */
   readonly #fenced = new Map<MachineId, Set<string>>()
+  /** When each machine closed its fence last. */
+  readonly #fencedAt = new Map<MachineId, number>()
+  /** By unit and id, those that are active without a process. A fence has none to kill, and need not name them. */
+  readonly #exited = new Set<string>()
   /** Units whose target state is not launched. */
   readonly #recalled = new Set<string>()
   /** By unit, the ids of the machines that stopped it while it was recalled, and have not tried to start it since. */
@@ -68,6 +73,7 @@ export class UnitProcesses {
       case 'fleet.fenced':
         if (!this.#has(event.machine, toldBy(event))) return false
         this.#fenced.set(event.machine, new Set(event.units))
+        this.#fencedAt.set(event.machine, event.at)
         return true
       case 'unit.failed':
         this.#hasTried(event.unit, event.machine, event.result === KILLED)
@@ -92,6 +98,14 @@ export class UnitProcesses {
 
   #shown(state: EventOf<'unit.state'>): void {
     const { unit, machine: id, load, active } = state
+    const hadExited = this.#exited.delete(placeOf(state))
+    if (state.sub === 'exited') this.#exited.add(placeOf(state))
+    else if (
+      hadExited &&
+      state.sub === 'stop-sigkill' &&
+      state.at - (this.#fencedAt.get(id) ?? -Infinity) <= CLOCK_SLACK_MS
+    )
+      this.#fenced.get(id)?.add(unit)
     if (load === 'not-found') this.#tried.get(unit)?.get(id)?.delete(toldBy(state))
     else if (active === 'failed') this.#hasTried(unit, toldBy(state), true, id)
     else if (isStarting(state)) this.#fenced.get(id)?.delete(unit) // it is started again, come what may

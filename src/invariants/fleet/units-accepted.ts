@@ -1,10 +1,12 @@
+import type { Unit } from '../../fleet/unit.ts'
 import type { EventOf } from '../../history/event.ts'
-import { isCalm } from '../history/calm.ts'
+import { isNearlyCalm } from '../history/calm.ts'
 import { eventsOf } from '../history/kinds.ts'
+import { revokedBetween } from '../history/revocations.ts'
 import type { View } from '../history/view.ts'
-import { both, each, type Invariant } from '../invariant.ts'
+import { allOf, type Counted, each, type Invariant } from '../invariant.ts'
 import { requestFailed } from '../request-failed.ts'
-import { isAcceptable } from '../rules/acceptable.ts'
+import { isAcceptable, isContradictory } from '../rules/acceptable.ts'
 import { REFUSED, requestsWhile, unexcused } from './api-requests.ts'
 
 /** Source: coreos/fleet #1118, #1136 (instances that could not be made or started, though their templates were there). */
@@ -14,23 +16,39 @@ export const unitsAccepted: Invariant = {
     'A unit whose name and file are in order is not refused, and undisturbed nobody who asks for a unit is left without a result.',
   nature: 'safety',
   cases: 'request',
-  judge: (view) =>
-    both(
-      each(filesBrought(view), (answered) =>
-        answered.outcome === 'fail' && REFUSED.test(answered.detail)
-          ? requestFailed(answered, 'was refused', 'it was in order')
-          : undefined,
-      ),
-      () =>
-        each(
-          requestsWhile(view, (from, until) => isCalm(view, from, until)),
-          (request) => unexcused(view, request, 'nothing was in its way'),
-        ),
-    ),
+  judge: allOf(soundFilesTaken, contradictionsRefused, requestsAnswered),
 }
 
-const filesBrought = (view: View): readonly EventOf<'operator.answered'>[] =>
+function soundFilesTaken(view: View): Counted {
+  const sound = answersTo(view, (unit, step) => isAcceptable(unit, view.expected.states.get(step)?.state))
+  return each(sound, (answered) =>
+    answered.outcome === 'fail' && REFUSED.test(answered.detail)
+      ? requestFailed(answered, 'was refused', 'it was in order')
+      : undefined,
+  )
+}
+
+/** No machine could take such a unit, and one that ran under its name would be stopped for it. */
+function contradictionsRefused(view: View): Counted {
+  return each(answersTo(view, isContradictory), (answered) =>
+    answered.outcome === 'ok'
+      ? requestFailed(answered, 'was accepted', 'its options for fleet contradict each other')
+      : undefined,
+  )
+}
+
+function requestsAnswered(view: View): Counted {
+  const isFair = (from: number, until: number): boolean =>
+    isNearlyCalm(view, from, until) && revokedBetween(view, from, until).length === 0
+  return each(requestsWhile(view, isFair), (request) => unexcused(view, request, 'nothing was in its way'))
+}
+
+/** To the steps that bring such a file. */
+const answersTo = (
+  view: View,
+  isSuch: (unit: Unit, step: number) => boolean,
+): readonly EventOf<'operator.answered'>[] =>
   eventsOf(view, 'operator.answered').filter(({ step }) => {
     const unit = view.expected.files.get(step)?.read()
-    return unit !== undefined && isAcceptable(unit, view.expected.states.get(step)?.state)
+    return unit !== undefined && isSuch(unit, step)
   })

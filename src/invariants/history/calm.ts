@@ -22,11 +22,9 @@ interface Disturbance {
 
 /** Was it calm all the time from the one instant to the other? Only the history of a whole trial tells of each fault. */
 export const isCalm = (view: View, from: number, until: number): boolean =>
-  isCalmButForLeases(view, from, until) && revokedBetween(view, from, until).length === 0
-
-/** The same, though leases may have been ended early: all could reach each other. */
-export const isCalmButForLeases = (view: View, from: number, until: number): boolean =>
-  view.phases.has('storm') && disturbances(view).around(until, from).next().done === true
+  view.phases.has('storm') &&
+  disturbances(view).around(until, from).next().done === true &&
+  revokedBetween(view, from, until).length === 0
 
 /**
  * The last `forMs` before something was done at last, if they began after `since` and were calm. They end a call before it: what
@@ -42,6 +40,36 @@ export function calmBefore(
   const from = until - forMs
   return from > since && isCalm(view, from, until) ? { from, until } : undefined
 }
+
+/** The first calm `forMs` between two instants. They end a call before the later one, as those of `calmBefore` do. */
+export function firstCalm(view: View, since: number, doneAt: number, forMs: number): ReturnType<typeof calmBefore> {
+  const latest = doneAt - view.tuning.callTimeoutMs - 1 - forMs
+  for (let from = since + 1; from <= latest && view.phases.has('storm');) {
+    const until = from + forMs
+    const met = [...disturbances(view).around(until, from), ...revokedBetween(view, from, until)]
+    if (met.length === 0) return { from, until }
+    from = 1 + Math.max(...met.map((each) => each.until))
+  }
+  return undefined
+}
+
+/**
+ * Was nothing out of order between the two instants, leases aside, but for delays that a program has to put up with? Together they make
+ * an answer later by a quarter of a call's time at most, and by a twelfth of a session's.
+ */
+export function isNearlyCalm(view: View, from: number, until: number): boolean {
+  const { callTimeoutMs, fleet } = view.tuning
+  const delaysMs = new Map(Array.from(view.expected.delaysMs, ([step, ms]) => [ofStep(step), ms]))
+  let leftMs = Math.min(MOST_DELAY_MS, callTimeoutMs / 4, (1_000 * (fleet?.ttlSeconds ?? Infinity)) / 12)
+  for (const { what = '' } of disturbances(view).around(until, from)) {
+    leftMs -= delaysMs.get(what) ?? Infinity
+    if (leftMs < 0) return false
+  }
+  return view.phases.has('storm')
+}
+
+/** Half of what fleet waits for etcd unless it is told otherwise (`etcd_request_timeout`). */
+const MOST_DELAY_MS = 500
 
 /** Was nothing out of order between the two instants, but for what this step takes out? */
 export function isCalmButFor(view: View, step: number, out: TakenOut, from: number, until: number): boolean {

@@ -109,6 +109,8 @@ export interface Expected {
   readonly outages: ReadonlyMap<number, TakenOut>
   /** The machine whose watches a step slows, by the step's number. */
   readonly slowWatches: ReadonlyMap<number, MachineId>
+  /** By how many milliseconds a step makes an answer of the store late at most, where that is all it does. By the step's number. */
+  readonly delaysMs: ReadonlyMap<number, number>
   /** How long after the end of a fault calls may arrive that it has held up, by the step's number. In milliseconds. */
   readonly lingersMs: ReadonlyMap<number, number>
   /** The id in fleet's registry of the machine whose leases a step ends, by the step's number. */
@@ -142,6 +144,7 @@ export const NOTHING_EXPECTED: Expected = {
   hungServers: new Map(),
   outages: new Map(),
   slowWatches: new Map(),
+  delaysMs: new Map(),
   lingersMs: new Map(),
   revokes: new Map(),
   reboots: new Map(),

@@ -1,8 +1,8 @@
 import type { EventOf } from '../../history/event.ts'
 import { FLEETLOCK_HOST } from '../../machine/topology.ts'
 import type { Tuning } from '../../machine/tuning.ts'
-import { type Counted, type Invariant, each } from '../invariant.ts'
-import { eventsAmong } from '../history/kinds.ts'
+import { both, type Counted, type Invariant, each } from '../invariant.ts'
+import { eventsAmong, eventsOf } from '../history/kinds.ts'
 import { onlyLooks } from '../history/applied.ts'
 import { clock } from '../history/clock.ts'
 import { lateCalls } from '../history/late-calls.ts'
@@ -19,7 +19,7 @@ const AT_MOST = 2 * WAITS
 /** So many refusals in a row show whether the waits between them grow. */
 const IN_A_ROW = 12
 
-type InVain = EventOf<'lock.unread' | 'lock.busy'>
+type InVain = Pick<EventOf<'lock.busy'>, 'id' | 'at' | 'source' | 'by'>
 
 /**
  * Source: coreos/bugs #836 (locksmith #13): without a back-off, the daemon burnt its machine's CPU until etcd was back.
@@ -30,16 +30,34 @@ export const backsOff: Invariant = {
   promise: 'While it does not get the lock, no machine asks for it more often than its back-off lets it.',
   nature: 'safety',
   cases: 'fruitless request',
-  judge: (view) => onSameCases(neverTooMany(view), () => lessAndLess(view)),
+  judge: (view) =>
+    both(
+      onSameCases(neverTooMany(view, refusalsIn(view), NOT_GOT), () => lessAndLess(view)),
+      () => neverTooMany(view, failuresIn(view), NOT_DONE),
+    ),
 }
 
-function neverTooMany(view: View): Counted {
+const refusalsIn = (view: View): readonly InVain[] => eventsAmong(view, 'lock.unread', 'lock.busy').filter(isOwn)
+
+/** Writes that the store did not take, and requests that a FleetLock server did not answer. Each kind of request has its own waits. */
+const failuresIn = (view: View): readonly InVain[] => [
+  ...view.attempts.flatMap(({ begun, ended }) =>
+    (ended?.outcome === 'unknown' || ended?.outcome === 'fail') && isOwn(begun) ? [begun] : [],
+  ),
+  ...eventsOf(view, 'answer.lost').flatMap(({ id, at, call, machine, heldMs }) =>
+    heldMs === undefined && TO_FLEETLOCK.test(call) ? [{ id, at, source: `${machine} ${call}`, by: machine }] : [],
+  ),
+]
+
+const TO_FLEETLOCK = /\/v1\/(?:pre-reboot|steady-state)$/
+
+function neverTooMany(view: View, asked: readonly InVain[], words: Words): Counted {
   const spanMs = WAITS * Math.min(view.tuning.lockBackoffMs, view.tuning.lockBackoffMaxMs)
   const recent = new Map<string, InVain[]>()
-  return each(eventsAmong(view, 'lock.unread', 'lock.busy').filter(isOwn), (event) => {
+  return each(asked, (event) => {
     const known = recent.get(event.source) ?? []
     const within = [...known.filter(({ at }) => at > event.at - spanMs), event]
-    if (within.length > AT_MOST + 1) return tooMany(within, `within ${spanMs} ms`)
+    if (within.length > AT_MOST + 1) return tooMany(within, `within ${spanMs} ms`, words)
     recent.set(event.source, within)
     return undefined
   })
@@ -50,7 +68,7 @@ function lessAndLess(view: View): Counted {
   return each(rowsOf(view), (row) => {
     const [first, last] = [row[0], row.at(-1)]
     if (!first || !last || last.at - first.at >= leastMs) return undefined
-    return tooMany(row, `within ${last.at - first.at} ms, without waiting longer each time,`)
+    return tooMany(row, `within ${last.at - first.at} ms, without waiting longer each time,`, NOT_GOT)
   })
 }
 
@@ -90,10 +108,16 @@ const STEPS = ['step.applied', 'step.witnessed', 'step.mended', 'operator.answer
 
 const isOwn = ({ source, by }: InVain): boolean => source.startsWith(`${by}.`)
 
-function tooMany(asked: readonly InVain[], how: string) {
+/** What a machine did so often, and what came of it. */
+type Words = readonly [did: string, inVain: string]
+
+const NOT_GOT: Words = ['asked for the lock', 'did not get it once']
+const NOT_DONE: Words = ['tried to change the lock', 'each try failed']
+
+function tooMany(asked: readonly InVain[], how: string, [did, inVain]: Words) {
   const [first, last] = [asked[0] as InVain, asked.at(-1) as InVain]
   return {
-    says: `${last.by} asked for the lock ${asked.length} times ${how} from ${clock(first.at)}, and did not get it once.`,
+    says: `${last.by} ${did} ${asked.length} times ${how} from ${clock(first.at)}, and ${inVain}.`,
     at: last.at,
     events: [first.id, last.id],
   }

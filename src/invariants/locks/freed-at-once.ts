@@ -7,7 +7,8 @@ import { configurationsOf, inForce } from '../history/configurations.ts'
 import { eventsOf } from '../history/kinds.ts'
 import { goodBootsOf } from '../history/timelines.ts'
 import type { Version, View } from '../history/view.ts'
-import { each, type Invariant } from '../invariant.ts'
+import { both, type Counted, each, type Invariant } from '../invariant.ts'
+import { noSlotIdle } from './idle-slots.ts'
 import { semaphoresDuring } from './semaphores.ts'
 import { slotsOf } from './slots.ts'
 
@@ -27,16 +28,19 @@ export const freedAtOnce: Invariant = {
   promise: 'Undisturbed, a machine gives its slot back as soon as it has booted well.',
   nature: 'safety',
   cases: 'slot',
-  judge: (view) =>
-    each(chancesOf(view), ({ holder, taken, good, freed, from, withinMs }) => {
-      if (freed.event.at <= from + withinMs) return undefined
-      const since = from > good.at ? ` from ${clock(from)} on` : ''
-      return {
-        says: `${holder} had booted well at ${clock(good.at)} and kept its slot until ${clock(freed.event.at)}, though nothing disturbed the cluster in the ${withinMs / 1000} s${since} that it had to give it back.`,
-        at: from + withinMs,
-        events: [taken.event.id, good.id, freed.event.id],
-      }
-    }),
+  judge: (view) => both(freedAfterBoots(view), () => noSlotIdle(view, longestMs(view.tuning))),
+}
+
+function freedAfterBoots(view: View): Counted {
+  return each(chancesOf(view), ({ holder, taken, good, freed, from, withinMs }) => {
+    if (freed.event.at <= from + withinMs) return undefined
+    const since = from > good.at ? ` from ${clock(from)} on` : ''
+    return {
+      says: `${holder} had booted well at ${clock(good.at)} and kept its slot until ${clock(freed.event.at)}, though nothing disturbed the cluster in the ${withinMs / 1000} s${since} that it had to give it back.`,
+      at: from + withinMs,
+      events: [taken.event.id, good.id, freed.event.id],
+    }
+  })
 }
 
 /** A calm stretch that is long enough to give the slot back. */
@@ -63,9 +67,11 @@ function afterBoot(view: View, due: Due): Chance | undefined {
 }
 
 /** However long it has tried in vain, no pause is longer than the longest. */
+const longestMs = (tuning: Tuning): number =>
+  2 * tuning.lockBackoffMaxMs + tuning.reconcileMs + patienceMs(tuning, MOST_RACES)
+
 function afterTrouble(view: View, { holder, taken, good, freed, soakMs }: Due): Chance | undefined {
-  const { tuning } = view
-  const withinMs = soakMs + 2 * tuning.lockBackoffMaxMs + tuning.reconcileMs + patienceMs(tuning, MOST_RACES)
+  const withinMs = soakMs + longestMs(view.tuning)
   const calm = calmBefore(view, freed.event.at, withinMs, good.at)
   if (calm === undefined) return undefined
   const { from, until } = calm

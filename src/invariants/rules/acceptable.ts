@@ -20,6 +20,10 @@ export function isAcceptable({ name, options, requirements }: Unit, state: Wante
   return goTogether(requirements) && goTogether(requirementsIn({ name: '', options }))
 }
 
+/** Whether its options for fleet exclude each other, however specifiers are read. */
+export const isContradictory = ({ options, requirements }: Unit): boolean =>
+  !goTogether(requirements) && !goTogether(requirementsIn({ name: '', options }))
+
 function goTogether({ machineId, peers, conflicts, replaces, global }: Unit['requirements']): boolean {
   const [follows, avoids, ousts] = [peers.length > 0, conflicts.length > 0, replaces.length > 0]
   if (machineId !== undefined) return !follows && !avoids && !ousts && !global
