@@ -60,12 +60,6 @@ const stopsSlowly = (unit: DrawnUnit): DrawnUnit => ({ ...unit, text: unit.text.
 /** It runs on until systemd kills it: long enough for all that others do meanwhile, a new engine's first steps too. */
 const stopsLast = (unit: DrawnUnit): DrawnUnit => ({ ...unit, text: unit.text.replace(APP, `${APP} --ignore-term`) })
 
-/** It has a time limit of its own, and at a quick pace it needs more than the usual one. */
-const stopsInItsOwnTime = (unit: DrawnUnit): DrawnUnit => ({
-  ...unit,
-  text: unit.text.replace('[Service]\n', '[Service]\nTimeoutStopSec=2\n').replace(APP, `${APP} --stop-ms 800`),
-})
-
 export const SLOW_START_MS = 3_000
 
 /** It pulls its image first: long enough for orders to come while the units after it wait for their starts. */
@@ -119,7 +113,6 @@ const OTHERWISE: readonly ((unit: DrawnUnit) => DrawnUnit)[] = [
   stopsSlowly,
   (unit) => ({ ...unit, text: unit.text.replace(APP, `${APP} --exit 1`) }),
   stopsLast,
-  stopsInItsOwnTime,
   startsSlowly,
   (unit) => ({ ...unit, text: unit.text.replace(APP, `${APP}${WORKS_AND_ENDS}`) }),
   (unit) => ({

@@ -24,6 +24,7 @@ import { type Limits, stepsFor, withItsPolicy } from './own-policy.ts'
 import { atPace, edgesOf, pacedFor } from './own-times.ts'
 import { keptClosed } from './regrouped-arbitrary.ts'
 import { asCalmDay, calmOpening, withOrdersOneByOne } from './one-by-one-arbitrary.ts'
+import { onlyOpening } from './only-opening.ts'
 import { asRollingReboot } from './rolling-reboot-arbitrary.ts'
 import { asRounds } from './rounds-arbitrary.ts'
 import { withSameId } from './same-id-arbitrary.ts'
@@ -124,12 +125,14 @@ function schedulesOf(options: ScheduleOptions): fc.Arbitrary<Schedule> {
   // units of ours may be added, and nobody has asked for few steps
   const mayAddUnits = units === SAMPLE_UNITS && maxSteps === undefined
   const isFixed = options.tuning !== undefined
+  const changedLater = (schedule: Schedule): Schedule =>
+    withLateChanges(mayAddUnits ? withAwaited(withOursNeeded(schedule)) : schedule)
   const continued = (schedule: Schedule): Schedule =>
     (mayAddUnits && asRollingReboot(schedule)) ||
     (maxSteps === undefined && asRounds(schedule, isFixed)) ||
     (maxSteps === undefined && !isFixed && asLongOutage(schedule)) ||
     (mayAddUnits && asLoneStory(schedule, units.in(schedule.topology))) ||
-    withLateChanges(mayAddUnits ? withAwaited(withOursNeeded(schedule)) : schedule)
+    changedLater(maxSteps === undefined ? onlyOpening(schedule) : schedule)
   const seeded = (setting: Setting, drawn: fc.Arbitrary<readonly Step[]>, goOn = continued): fc.Arbitrary<Schedule> =>
     fc.tuple(SEEDS, drawn).map(([seed, steps]) => {
       const schedule = { seatrial: 'schedule' as const, version: 1 as const, seed, ...setting, steps }

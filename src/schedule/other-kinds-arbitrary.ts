@@ -1,15 +1,16 @@
 // Nearly all drawn units are a process that runs until it is stopped, and code that knows no other kind gets by with them. Here the same
-// stories are told of units that are active without a process, and of jobs that end.
+// stories are told of units that are active without a process, of jobs that end, and of services that need long to stop.
 
 import { below, scattered } from './chance.ts'
 import { excusing } from './fleet-arbitrary.ts'
+import { fleetRestarted } from './late-units-arbitrary.ts'
 import type { Schedule, Step } from './schedule.ts'
 
 /** Each kind is that of one schedule in so many. */
 const ONE_IN = 16
 
 export function asOtherKinds(schedule: Schedule): Schedule {
-  const rewrite = [asSwitches, behindTimers, asJobs][below(ONE_IN, scattered(schedule.seed), 160)]
+  const rewrite = [asSwitches, behindTimers, asJobs, slowToStop][below(ONE_IN, scattered(schedule.seed), 160)]
   return rewrite && schedule.tuning.fleet ? rewrite(schedule) : schedule
 }
 
@@ -24,11 +25,17 @@ const asSwitches = (schedule: Schedule): Schedule => withService(schedule, SWITC
 /** Each works for so many calls' time: most faults come and go meanwhile. */
 const JOB_CALLS = 8
 
-const asJobs = (schedule: Schedule): Schedule =>
-  withService(
-    schedule,
-    `[Service]\nExecStart=/usr/bin/app --exit 0 --after-ms ${JOB_CALLS * schedule.tuning.callTimeoutMs}\n`,
-  )
+/** Every second time fleet is started anew meanwhile, and must not take them for never started. */
+function asJobs(schedule: Schedule): Schedule {
+  const worksMs = JOB_CALLS * schedule.tuning.callTimeoutMs
+  const jobs = withService(schedule, `[Service]\nExecStart=/usr/bin/app --exit 0 --after-ms ${worksMs}\n`)
+  const chance = scattered(schedule.seed)
+  return below(2, chance, 189) === 0 ? jobs : { ...jobs, steps: [...jobs.steps, ...fleetRestarted(schedule, chance)] }
+}
+
+/** It has a time limit of its own, and at a quick pace it needs more than the usual one. */
+const slowToStop = (schedule: Schedule): Schedule =>
+  withService(schedule, '[Service]\nExecStart=/usr/bin/app --stop-ms 800\nTimeoutStopSec=2\n')
 
 function withService(schedule: Schedule, section: string): Schedule {
   const rewritten = (step: Step): Step =>
