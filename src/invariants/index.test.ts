@@ -47,7 +47,7 @@ const BEGINS_WITH: Readonly<Record<string, Is>> = {
   'order-kept': kind('reboot.started'),
   'semaphore-consistent': lockWritten,
   'limit-kept': released,
-  'backs-off': kind('lock.unread', 'lock.busy'),
+  'backs-off': kind('lock.unread', 'lock.busy', 'lock.attempt-ended', 'answer.lost'),
   'asks-again': kind('lock.busy'),
   'refused-when-full': kind('lock.busy', 'operator.answered'),
   'no-machine-lost': kind('boot.slot'),

@@ -7,12 +7,11 @@ import { fleetOf } from '../../machine/topology.ts'
 import { appliedOf } from '../history/applied.ts'
 import { CLOCK_SLACK_MS, heardBy } from '../history/clock-slack.ts'
 import { eventsOf } from '../history/kinds.ts'
-import { toldBy } from '../history/told-by.ts'
-import { timelinesOf } from '../history/timelines.ts'
 import type { View } from '../history/view.ts'
 import { requestFailed } from '../request-failed.ts'
 import { isAcceptable } from '../rules/acceptable.ts'
 import type { Violation } from '../verdict.ts'
+import { joinsOf } from './by-subject.ts'
 import { registryDuring, sharesId } from './registry-history.ts'
 
 type Answered = EventOf<'operator.answered'>
@@ -28,8 +27,6 @@ const FAILED = /^5\d\d\b/
 
 /** How many calls to the store a fleet that has just begun may need before it knows the registry. */
 const CALLS = 4
-
-const joinsOf = timelinesOf('fleet.joined', toldBy)
 
 /** An operator waits for longer than the API's own calls may take: a slow store is no reason to say nothing. */
 const isUnanswered = ({ outcome, detail }: Answered): boolean => outcome === 'unknown' && !FAILED.test(detail)

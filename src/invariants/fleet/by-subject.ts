@@ -7,6 +7,7 @@ import { eventsOf } from '../history/kinds.ts'
 import { memoised } from '../history/memo.ts'
 import { fleetIdOf } from './registry-history.ts'
 import { timelinesOf } from '../history/timelines.ts'
+import { toldBy } from '../history/told-by.ts'
 import type { View } from '../history/view.ts'
 
 export interface OfUnit {
@@ -58,3 +59,6 @@ export function registeredAt(view: View, id: MachineId, until: number): number |
 
 export const failedOn = timelinesOf('unit.failed', placeByFleetId)
 export const upsOn = timelinesOf('unit.up', placeByFleetId)
+
+/** By the name of the machine, which may have a twin. */
+export const joinsOf = timelinesOf('fleet.joined', toldBy)

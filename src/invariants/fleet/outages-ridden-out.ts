@@ -61,7 +61,8 @@ function tooSoon(view: View, loss: Loss): Violation | undefined {
   const calmUntil = at - (ttlMs / 2 - (loss.kind === 'session ended' ? 0 : fenceMs))
   // a call that was lost is waited for until its time is up, which may be longer than a session
   const from = Math.max(afterFirstBoots(view), at - Math.max(ttlMs, 2 * view.tuning.callTimeoutMs))
-  if (at < from || !isNearlyCalm(view, from, calmUntil)) return undefined
+  // and one that was made during the first boots is no measure
+  if (at < from + view.tuning.callTimeoutMs || !isNearlyCalm(view, from, calmUntil)) return undefined
   const isEarly = wasRevoked(view, machine, at)
   if (isEarly && (loss.kind === 'session ended' || loss.kind === 'fleet.joined')) return undefined
   const nothing = isEarly

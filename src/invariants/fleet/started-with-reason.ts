@@ -10,7 +10,7 @@ import { timelinesOf } from '../history/timelines.ts'
 import type { View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
 import { tiesOf } from '../../fleet/manager/read/ties.ts'
-import { claimsOn, fencedOf, placeOf, statesOn } from './by-subject.ts'
+import { claimsOn, fencedOf, joinsOf, placeOf, statesOn } from './by-subject.ts'
 import { copiesOf, type Copy } from './copies.ts'
 import { leasesBefore } from './ended-sessions.ts'
 import { everyUnitOf, fleetIdOf, heardSince, registryDuring, sharesId, unitOf } from './registry-history.ts'
@@ -81,12 +81,17 @@ function hasNewDaemon(view: View, rerun: Rerun): boolean {
   if (daemon === undefined || daemon.at < began - callTimeoutMs) return false
   // no daemon before it can have begun that start
   if (daemon.at < began && daemonsOf(view, again.machine).lastBefore(daemon.at) === undefined) return false
-  if (file.requirements.global) {
-    // no claim tells of that, but undisturbed it takes a few calls
-    const takenAt = daemon.at + 3 * callTimeoutMs
-    return ended.end.at < takenAt || !isCalm(view, daemon.at + callTimeoutMs / 2, takenAt)
-  }
+  if (file.requirements.global) return !hadTimeToAdopt(view, rerun, daemon.at)
   return !claimsOn(view, placeOf({ unit: file.name, machine: id })).hasBetween(daemon.at, ended.end.at - callTimeoutMs)
+}
+
+/** No claim tells of that for a global unit. It takes a session, one read of the registry and a pass of the agent. */
+function hadTimeToAdopt(view: View, { ended, again }: Rerun, startedAt: number): boolean {
+  const { callTimeoutMs, fleet } = view.tuning
+  if (fleet === undefined || fleet.pageKeys !== undefined) return false
+  const joinedAt = joinsOf(view, again.machine).lastUntil(heardBy(view, again.up.at))?.at ?? 0
+  const dueAt = Math.max(startedAt, joinedAt) + 3 * callTimeoutMs + fleet.agentIntervalMs
+  return dueAt <= ended.end.at && isCalm(view, startedAt + callTimeoutMs / 2, dueAt)
 }
 
 /** Of the run that has ended: its `ExecStartPre=` may have taken long. */

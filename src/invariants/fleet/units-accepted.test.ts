@@ -141,7 +141,7 @@ describe('units-accepted', () => {
     ['brings nothing', { file: 'ExecStart' }, 0],
     ['brings what nobody can read', { file: '[Service' }, 0],
     ['is about a name that is none', { unit: 'd b.service' }, 0],
-    ['brings options that exclude each other', { file: service('Global=true', 'MachineID=m0') }, 0],
+    ['brings options that exclude each other', { file: service('Global=true', 'MachineID=m0') }, 1],
   ])('holds of a request that %s', (_, request, judged) =>
     expect(about(asked(request).judged(), 'units-accepted')).toEqual({ kind: 'holds', judged }),
   )

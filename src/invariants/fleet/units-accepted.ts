@@ -1,6 +1,6 @@
 import type { Unit } from '../../fleet/unit.ts'
 import type { EventOf } from '../../history/event.ts'
-import { isNearlyCalm } from '../history/calm.ts'
+import { isCalm, isNearlyCalm } from '../history/calm.ts'
 import { eventsOf } from '../history/kinds.ts'
 import { revokedBetween } from '../history/revocations.ts'
 import type { View } from '../history/view.ts'
@@ -39,8 +39,18 @@ function contradictionsRefused(view: View): Counted {
 
 function requestsAnswered(view: View): Counted {
   const isFair = (from: number, until: number): boolean =>
-    isNearlyCalm(view, from, until) && revokedBetween(view, from, until).length === 0
+    isCalm(view, from, until) ||
+    (isNearlyCalm(view, from, until) && revokedBetween(view, from, until).length === 0 && !mayRace(view, from, until))
   return each(requestsWhile(view, isFair), (request) => unexcused(view, request, 'nothing was in its way'))
+}
+
+/** Two requests were about one unit, or about metadata. Over a slow link one of them may lose every race. */
+function mayRace(view: View, from: number, until: number): boolean {
+  const { states, metadata } = view.expected
+  const subjects = eventsOf(view, 'step.applied').flatMap(({ step, at }) =>
+    from <= at && at <= until ? (states.get(step)?.unit ?? (metadata.has(step) ? 'metadata' : [])) : [],
+  )
+  return new Set(subjects).size < subjects.length
 }
 
 /** To the steps that bring such a file. */

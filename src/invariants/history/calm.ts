@@ -3,6 +3,7 @@
 // What fails then fails by itself, and what takes long then dawdles.
 
 import type { EventOf, MachineId } from '../../history/event.ts'
+import type { Tuning } from '../../machine/tuning.ts'
 import type { TakenOut } from './expected.ts'
 import { eventsAmong, eventsOf } from './kinds.ts'
 import { leavesFrom } from './leaving.ts'
@@ -53,14 +54,11 @@ export function firstCalm(view: View, since: number, doneAt: number, forMs: numb
   return undefined
 }
 
-/**
- * Was nothing out of order between the two instants, leases aside, but for delays that a program has to put up with? Together they make
- * an answer later by a quarter of a call's time at most, and by a twelfth of a session's.
- */
+/** Was nothing out of order between the two instants, leases aside, but for delays that a program has to put up with? */
 export function isNearlyCalm(view: View, from: number, until: number): boolean {
-  const { callTimeoutMs, fleet } = view.tuning
   const delaysMs = new Map(Array.from(view.expected.delaysMs, ([step, ms]) => [ofStep(step), ms]))
-  let leftMs = Math.min(MOST_DELAY_MS, callTimeoutMs / 4, (1_000 * (fleet?.ttlSeconds ?? Infinity)) / 12)
+  // to get another lease takes many calls
+  let leftMs = revokedBetween(view, from, until).length > 0 ? 0 : bearableMs(view.tuning)
   for (const { what = '' } of disturbances(view).around(until, from)) {
     leftMs -= delaysMs.get(what) ?? Infinity
     if (leftMs < 0) return false
@@ -70,6 +68,12 @@ export function isNearlyCalm(view: View, from: number, until: number): boolean {
 
 /** Half of what fleet waits for etcd unless it is told otherwise (`etcd_request_timeout`). */
 const MOST_DELAY_MS = 500
+
+/** So much later an answer may come: a small part of a call's time, and of the time in which a session has to be kept alive. */
+function bearableMs({ callTimeoutMs, fleet }: Tuning): number {
+  const keptMs = fleet ? 1_000 * fleet.ttlSeconds - fleet.fenceMs : Infinity
+  return Math.min(MOST_DELAY_MS, callTimeoutMs / 4, keptMs / 12)
+}
 
 /** Was nothing out of order between the two instants, but for what this step takes out? */
 export function isCalmButFor(view: View, step: number, out: TakenOut, from: number, until: number): boolean {

@@ -1,13 +1,13 @@
-import type { EventOf } from '../../history/event.ts'
 import { FLEETLOCK_HOST } from '../../machine/topology.ts'
 import type { Tuning } from '../../machine/tuning.ts'
 import { both, type Counted, type Invariant, each } from '../invariant.ts'
-import { eventsAmong, eventsOf } from '../history/kinds.ts'
+import { eventsAmong } from '../history/kinds.ts'
 import { onlyLooks } from '../history/applied.ts'
 import { clock } from '../history/clock.ts'
 import { lateCalls } from '../history/late-calls.ts'
 import { toldBy } from '../history/told-by.ts'
 import type { View } from '../history/view.ts'
+import { failedChangesIn, type InVain } from './failed-changes.ts'
 import { onSameCases } from './same-cases.ts'
 
 /**
@@ -19,8 +19,6 @@ const AT_MOST = 2 * WAITS
 /** So many refusals in a row show whether the waits between them grow. */
 const IN_A_ROW = 12
 
-type InVain = Pick<EventOf<'lock.busy'>, 'id' | 'at' | 'source' | 'by'>
-
 /**
  * Source: coreos/bugs #836 (locksmith #13): without a back-off, the daemon burnt its machine's CPU until etcd was back.
  * Only what a machine asks for itself counts: an operator may be impatient.
@@ -30,29 +28,22 @@ export const backsOff: Invariant = {
   promise: 'While it does not get the lock, no machine asks for it more often than its back-off lets it.',
   nature: 'safety',
   cases: 'fruitless request',
-  judge: (view) =>
-    both(
-      onSameCases(neverTooMany(view, refusalsIn(view), NOT_GOT), () => lessAndLess(view)),
-      () => neverTooMany(view, failuresIn(view), NOT_DONE),
-    ),
+  judge: (view) => both(refusalsSpaced(view), () => failuresSpaced(view)),
 }
 
-const refusalsIn = (view: View): readonly InVain[] => eventsAmong(view, 'lock.unread', 'lock.busy').filter(isOwn)
+const firstWaitMs = ({ lockBackoffMs, lockBackoffMaxMs }: Tuning): number => Math.min(lockBackoffMs, lockBackoffMaxMs)
 
-/** Writes that the store did not take, and requests that a FleetLock server did not answer. Each kind of request has its own waits. */
-const failuresIn = (view: View): readonly InVain[] => [
-  ...view.attempts.flatMap(({ begun, ended }) =>
-    (ended?.outcome === 'unknown' || ended?.outcome === 'fail') && isOwn(begun) ? [begun] : [],
-  ),
-  ...eventsOf(view, 'answer.lost').flatMap(({ id, at, call, machine, heldMs }) =>
-    heldMs === undefined && TO_FLEETLOCK.test(call) ? [{ id, at, source: `${machine} ${call}`, by: machine }] : [],
-  ),
-]
+function refusalsSpaced(view: View): Counted {
+  const refusals = eventsAmong(view, 'lock.unread', 'lock.busy').filter(isOwn)
+  return onSameCases(neverTooMany(refusals, firstWaitMs(view.tuning), NOT_GOT), () => lessAndLess(view))
+}
 
-const TO_FLEETLOCK = /\/v1\/(?:pre-reboot|steady-state)$/
+/** An idle machine tries to give a stray slot back at each look. */
+const failuresSpaced = (view: View): Counted =>
+  neverTooMany(failedChangesIn(view), Math.min(firstWaitMs(view.tuning), view.tuning.reconcileMs), NOT_DONE)
 
-function neverTooMany(view: View, asked: readonly InVain[], words: Words): Counted {
-  const spanMs = WAITS * Math.min(view.tuning.lockBackoffMs, view.tuning.lockBackoffMaxMs)
+function neverTooMany(asked: readonly InVain[], waitMs: number, words: Words): Counted {
+  const spanMs = WAITS * waitMs
   const recent = new Map<string, InVain[]>()
   return each(asked, (event) => {
     const known = recent.get(event.source) ?? []

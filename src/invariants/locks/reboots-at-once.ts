@@ -7,7 +7,7 @@ import { clock } from '../history/clock.ts'
 import { inForce, inForceDuring } from '../history/configurations.ts'
 import { eventsAmong, eventsOf } from '../history/kinds.ts'
 import { traceOf } from '../history/traces.ts'
-import { goodBootsOf, machineTimelines } from '../history/timelines.ts'
+import { machineTimelines } from '../history/timelines.ts'
 import type { View } from '../history/view.ts'
 import { strategyMeant } from '../rules/strategy.ts'
 import { both, type Counted, each, type Invariant } from '../invariant.ts'
@@ -177,28 +177,13 @@ function mayBackOff(view: View, { id, strategy }: MachineSpec, need: RebootNeed,
 }
 
 /** It soaks only with the slot that it had while it booted; a daemon that starts anew begins again. An unlock does not wake it. */
-function maySoak(view: View, spec: MachineSpec, at: number): boolean {
-  const { id, group, soakMs } = spec
+function maySoak(view: View, { id, group, soakMs }: MachineSpec, at: number): boolean {
   if (soakMs === undefined) return false
   const booted = eventsOf(view, 'boot.started').findLast((event) => event.machine === id && event.at <= at)?.at ?? 0
   return (
-    (hasFleetLock(view.topology) && !hasSoaked(view, spec, booted, at)) ||
+    hasFleetLock(view.topology) ||
     semaphoresDuring(view, group, booted, at).some((each) => each === undefined || each.holders.includes(id))
   )
-}
-
-/** A client of FleetLock cannot see whether it has a slot, and soaks after each boot: once in a group, if nothing starts it anew. */
-function hasSoaked(view: View, spec: MachineSpec, booted: number, at: number): boolean {
-  const good = goodBootsOf(view, spec.id).firstFrom(booted)?.at ?? Infinity
-  const over = good + (spec.soakMs ?? 0) + view.tuning.callTimeoutMs
-  if (over >= at || !isCalm(view, good + view.tuning.callTimeoutMs, over)) return false
-  const isAnew = eventsOf(view, 'step.applied').some(
-    (step) => good - view.tuning.callTimeoutMs <= step.at && step.at <= over,
-  )
-  const groups = inForceDuring(view, machineOf(view.topology, spec.id) ?? spec, good, at).map(
-    ({ configured }) => configured,
-  )
-  return !isAnew && groups.every(({ group, strategy }) => group === spec.group && strategy === 'fleetlock')
 }
 
 /** What ends a need: the reboot itself, or the machine's end. */

@@ -30,7 +30,7 @@ const rulesOut = ({ requirements }: Unit, { name }: Unit): boolean => isNamed(na
 export const mayBeNamed = (name: string, globs: readonly string[]): boolean =>
   globs.some((glob) => glob === name || expressionFor(glob)?.test(name) !== false)
 
-const isNamed = (name: string, globs: readonly string[]): boolean =>
+export const isNamed = (name: string, globs: readonly string[]): boolean =>
   globs.some((glob) => glob === name || expressionFor(glob)?.test(name) === true)
 
 const expressions = new Map<string, RegExp | undefined>()

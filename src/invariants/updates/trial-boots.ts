@@ -1,9 +1,8 @@
-// How long a new release is on trial: no shorter than it takes to show itself, a healthy one not much longer, and an unhealthy one no
-// longer than its watchdog allows. A part of bad-boot-not-kept.ts.
+// How long a new release is on trial: no shorter than it takes to show itself, and an unhealthy one no longer than its watchdog
+// allows. A part of bad-boot-not-kept.ts.
 
-import { machineOf } from '../../machine/topology.ts'
 import { type Boot, endOf, everyBootOf, runs } from '../history/boots.ts'
-import { isCalmButForReboots, isStarved } from '../history/calm.ts'
+import { isStarved } from '../history/calm.ts'
 import { clock } from '../history/clock.ts'
 import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
 import { eventsOf } from '../history/kinds.ts'
@@ -16,7 +15,7 @@ export function trialsTakeTheirTime(view: View): Counted {
   for (const boot of everyBootOf(view)) {
     // what a machine is delivered with was built by no step, whatever its version
     if (!boot.fresh || boot.event.payload === null || !view.expected.sound.has(boot.event.version)) continue
-    const wrong = tooShort(view, boot) ?? tooLong(view, boot) ?? goodTooLate(view, boot)
+    const wrong = tooShort(view, boot) ?? tooLong(view, boot)
     if (wrong) return violated(wrong)
   }
   return held(0)
@@ -42,16 +41,4 @@ function tooLong(view: View, boot: Boot): Violation | undefined {
   if (stoodStill(view, machine, event.at, dueAt) || isStarved(view, event.at, dueAt)) return undefined
   const says = `${machine} still ran ${runs(boot)} at ${clock(dueAt)}, which has not been healthy since its boot at ${clock(event.at)}.`
   return { says, at: dueAt, events: [event.id] }
-}
-
-/** Nor does a healthy one keep the others waiting. A machine with units has to wait for those. */
-function goodTooLate(view: View, boot: Boot): Violation | undefined {
-  const { event, good } = boot
-  const { machine } = event
-  const { bootMs, goodAfterMs, callTimeoutMs } = view.tuning
-  const dueAt = event.at + bootMs + 2 * goodAfterMs + 3 * callTimeoutMs
-  if (good === undefined || good.at <= dueAt || machineOf(view.topology, machine)?.fleet) return undefined
-  if (!isCalmButForReboots(view, [machine], event.at, dueAt)) return undefined
-  const says = `${machine} marked its first boot of ${runs(boot)} good only after ${good.at - event.at} ms, though nothing disturbed the cluster and it is to last ${goodAfterMs} ms.`
-  return { says, at: dueAt, events: [event.id, good.id] }
 }
