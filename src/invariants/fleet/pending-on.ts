@@ -122,7 +122,11 @@ function pendingFor(
   if (targetState === 'loaded') return state.active === 'active' ? `${name} still runs on ${id}` : undefined
   if (isKeptOut && isAtRest(state)) return undefined
   if (!requirements.global && snapshot.claims.get(name) !== id) return `${name} has not started on ${id}`
-  if (!name.endsWith('.service')) return undefined // only services have main processes
+  // only services have main processes
+  if (!name.endsWith('.service'))
+    return processes.isFenced(id, name) && !lacks
+      ? `${id} has not claimed ${name} again since it gave its units up`
+      : undefined
   if (lacks) return undefined // systemd starts it only where the others are
   if (isBehindRestart && isAtRest(state)) return undefined
   if (mayWait && isAtRest(state) && records.of(id, name)?.early === true) return `${name} waits for its start on ${id}`

@@ -28,8 +28,8 @@ export class UnitProcesses {
   readonly #fenced = new Map<MachineId, Set<string>>()
   /** When each machine closed its fence last. */
   readonly #fencedAt = new Map<MachineId, number>()
-  /** By unit and id, those that are active without a process. A fence has none to kill, and need not name them. */
-  readonly #exited = new Set<string>()
+  /** By unit and id, those that are active without a process. */
+  readonly #withoutProcess = new Set<string>()
   /** Units whose target state is not launched. */
   readonly #recalled = new Set<string>()
   /** By unit, the ids of the machines that stopped it while it was recalled, and have not tried to start it since. */
@@ -75,6 +75,9 @@ export class UnitProcesses {
         this.#fenced.set(event.machine, new Set(event.units))
         this.#fencedAt.set(event.machine, event.at)
         return true
+      case 'unit.claimed':
+        // its start comes next, and what becomes of that plainly-wrong.ts judges
+        return !event.unit.endsWith('.service') && this.#fenced.get(event.machine)?.delete(event.unit) === true
       case 'unit.failed':
         this.#hasTried(event.unit, event.machine, event.result === KILLED)
         return true
@@ -98,14 +101,7 @@ export class UnitProcesses {
 
   #shown(state: EventOf<'unit.state'>): void {
     const { unit, machine: id, load, active } = state
-    const hadExited = this.#exited.delete(placeOf(state))
-    if (state.sub === 'exited') this.#exited.add(placeOf(state))
-    else if (
-      hadExited &&
-      state.sub === 'stop-sigkill' &&
-      state.at - (this.#fencedAt.get(id) ?? -Infinity) <= CLOCK_SLACK_MS
-    )
-      this.#fenced.get(id)?.add(unit)
+    this.#noteWithoutProcess(state)
     if (load === 'not-found') this.#tried.get(unit)?.get(id)?.delete(toldBy(state))
     else if (active === 'failed') this.#hasTried(unit, toldBy(state), true, id)
     else if (isStarting(state)) this.#fenced.get(id)?.delete(unit) // it is started again, come what may
@@ -114,6 +110,18 @@ export class UnitProcesses {
     }
     if (!this.hasRun(id, unit)) this.#startedOnce.delete(placeOf(state))
     else if (!isStarting(state)) this.#startedOnce.add(placeOf(state))
+  }
+
+  /** A fence has no process to kill of a timer, or of a service that has exited and stays active. It need not name them. */
+  #noteWithoutProcess(state: EventOf<'unit.state'>): void {
+    const { unit, machine: id, active, sub, at } = state
+    const isService = unit.endsWith('.service')
+    const wasActive = this.#withoutProcess.delete(placeOf(state))
+    const isAtFence = at - (this.#fencedAt.get(id) ?? -Infinity) <= CLOCK_SLACK_MS
+    if (active === 'active' && (sub === 'exited' || !isService)) {
+      this.#withoutProcess.add(placeOf(state))
+      this.#fenced.get(id)?.delete(unit)
+    } else if (wasActive && isAtFence && (sub === 'stop-sigkill' || !isService)) this.#fenced.get(id)?.add(unit)
   }
 
   /** The target state of a unit was written, or is gone with it. */
