@@ -46,8 +46,8 @@ test('a unit that does not run leaves it undecided, however many schedules held 
   expect(excused).toMatchObject({ eventful: { judgement: { verdict: 'holds' } } })
   // what it shows can be stored, and a hunt around that is no better
   const around = idle.kind === 'held' ? [parseSchedule(formatSchedule(idle.eventful.schedule))] : []
-  const near = await hunted({ ...JOB, maxRuns: 40, around }, 1)
-  expect(near.tally.undecided).toBeLessThan(40)
+  const near = await hunted({ ...JOB, maxRuns: 80, around }, 1)
+  expect(near.tally.undecided).toBeLessThan(80)
   expect(near).toMatchObject({ eventful: { judgement: { verdict: 'undecided' } } })
 })
 
