@@ -22,7 +22,7 @@ const SWITCH = '[Service]\nType=oneshot\nRemainAfterExit=yes\nExecStart=/usr/bin
 
 const asSwitches = (schedule: Schedule): Schedule => withService(schedule, SWITCH)
 
-/** Each works for so many calls' time: most faults come and go meanwhile. */
+/** A job works for so many calls' time: most faults come and go meanwhile. */
 const JOB_CALLS = 8
 
 /** Every second time fleet is started anew meanwhile, and must not take them for never started. */

@@ -61,15 +61,12 @@ function tooSoon(view: View, loss: Loss): Violation | undefined {
   const calmUntil = at - (ttlMs / 2 - (loss.kind === 'session ended' ? 0 : fenceMs))
   // a call that was lost is waited for until its time is up, which may be longer than a session
   const from = Math.max(afterFirstBoots(view), at - Math.max(ttlMs, 2 * view.tuning.callTimeoutMs))
-  // and one that was made during the first boots is no measure
-  if (at < from + view.tuning.callTimeoutMs || !isNearlyCalm(view, from, calmUntil)) return undefined
+  const mayBeOfFirstBoots = at < afterFirstBoots(view) + view.tuning.callTimeoutMs
+  if (mayBeOfFirstBoots || !isNearlyCalm(view, from, calmUntil)) return undefined
   const isEarly = wasRevoked(view, machine, at)
   if (isEarly && (loss.kind === 'session ended' || loss.kind === 'fleet.joined')) return undefined
-  const nothing = isEarly
-    ? 'nothing but the early end of its lease'
-    : isCalm(view, from, calmUntil)
-      ? 'nothing'
-      : 'nothing much'
+  const little = isCalm(view, from, calmUntil) ? 'nothing' : 'nothing but a little delay'
+  const nothing = isEarly ? 'nothing but the early end of its lease' : little
   const says = `${machine} ${did(loss)} at ${clock(at)}, though ${nothing} had disturbed the cluster until ${clock(calmUntil)}, and a session lasts ${ttlSeconds} s.`
   return { says, at, events: [id] }
 }
