@@ -66,9 +66,12 @@ export function isBroken(id: string, schedule: Schedule, events: readonly Event[
 
 function judgeInvariants(view: View, promises: readonly Invariant[]): readonly InvariantVerdict[] {
   const left = notJudged(view)
-  return promises.map(({ judge: verdictOf, ...about }) => ({
-    ...about,
-    verdict: left.has(about.id) ? held(0) : verdictOf(view),
+  return promises.map(({ id, promise, nature, cases, judge: verdictOf }) => ({
+    id,
+    promise,
+    nature,
+    cases,
+    verdict: left.has(id) ? held(0) : verdictOf(view),
   }))
 }
 

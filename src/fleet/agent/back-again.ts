@@ -1,7 +1,6 @@
 // Whether the cluster has got over a machine's absence: only then may the next one go. What the machine ran may run on
 // another by now, or be on its way there.
 
-import type { MachineId } from '../../history/event.ts'
 import type { Program } from '../../runtime/operation.ts'
 import { type KeyValue, prefixEnd } from '../../store/contract.ts'
 import type { FleetParts } from '../daemon.ts'
@@ -9,7 +8,7 @@ import type { UnitState } from '../registry/codecs.ts'
 import { jobKey, JOBS, stateKey } from '../registry/keys.ts'
 import { readRange } from '../registry/read-range.ts'
 import { readStates } from '../registry/states.ts'
-import { type Desired, desiredOn } from '../placement/desired.ts'
+import { desiredOn } from '../placement/desired.ts'
 import { lacksUnit, startedBy } from '../placement/ties.ts'
 import type { Job, Snapshot } from '../snapshot.ts'
 import { isRefused, type Readiness, readinessOf, together } from './readiness.ts'
@@ -22,24 +21,15 @@ export function* clusterReadiness(parts: FleetParts): Program<Readiness> {
   const { snapshot } = parts.cache
   const here = readinessOf(parts)
   if (snapshot === undefined || here === 'away') return 'away'
-  const known = new Map<MachineId, Desired>()
-  const desired = (machine: MachineId): Desired => {
-    const there = known.get(machine) ?? desiredOn(snapshot, machine)
-    known.set(machine, there)
-    return there
-  }
-  const placed = [...snapshot.jobs.values()].filter((job) => isToRun(job, snapshot, desired))
+  const placed = [...snapshot.jobs.values()].filter((job) => isToRun(job, snapshot))
   if (placed.length === 0) return here
   if (!placed.every(({ name, target }) => snapshot.claims.get(name) === target)) return 'away'
   return together([here, yield* readinessOfAll(placed, snapshot)])
 }
 
 /** It has a machine, and what it needs there. No agent loads a unit whose target state cannot be read. */
-function isToRun(
-  { unit, targetState, target }: Job,
-  { jobs }: Snapshot,
-  desired: (machine: MachineId) => Desired,
-): boolean {
+function isToRun({ unit, targetState, target }: Job, snapshot: Snapshot): boolean {
+  const { jobs } = snapshot
   if (unit === undefined || targetState !== 'launched' || unit.requirements.global || target === undefined) return false
   // its start may wait for another file of a unit that is left as it is
   const beside = (name: string) => (jobs.get(name)?.target === target ? jobs.get(name)?.unit : undefined)
@@ -47,7 +37,7 @@ function isToRun(
   return !lacksUnit(unit, (name) => {
     const { unit: other, target: there, targetState: state = 'inactive' } = jobs.get(name) ?? {}
     // a global unit spares the machines that are not what it requires, or have its rival
-    if (other?.requirements.global) return desired(target).units.get(name)?.unit
+    if (other?.requirements.global) return desiredOn(snapshot, target).units.get(name)?.unit
     return state !== 'inactive' && there === target ? other : undefined
   })
 }

@@ -1,6 +1,7 @@
 // fleet's own rows for what an agent wants (agent/reconcile_test.go), and where we differ.
 
 import { describe, expect, test } from '@jest/globals'
+import type { Unit } from '../unit.ts'
 import { desiredOn } from './desired.ts'
 import { type JobSketch, sketch } from './placement-fixture.ts'
 
@@ -92,4 +93,36 @@ describe('TestDesiredAgentState', () => {
       dropped: new Map(),
       unknown: ['a.service'],
     }))
+})
+
+describe('what it costs', () => {
+  const globals = (count: number) =>
+    sketch(Object.fromEntries(Array.from({ length: count }, (_, n) => [`u${n}.service`, { fleet: ['Global=true'] }])), {
+      m1: {},
+    })
+
+  test('units without conflicts are not compared with each other', () => {
+    const looksAt = (count: number): number => {
+      let looks = 0
+      const snapshot = globals(count)
+      const counted = [...snapshot.jobs].map(([name, job]) => {
+        const unit = new Proxy(job.unit as Unit, { get: (of, field) => (looks++, Reflect.get(of, field)) })
+        return [name, { ...job, unit }] as const
+      })
+      expect(desiredOn({ ...snapshot, jobs: new Map(counted) }, 'm1').units.size).toBe(count)
+      return looks
+    }
+    expect(looksAt(100)).toBeLessThanOrEqual(10 * looksAt(10))
+  })
+
+  test('it is worked out once for the same jobs and the same record of a machine', () => {
+    const snapshot = sketch(
+      { 'a.service': { fleet: ['Global=true', 'MachineMetadata=role=db'] } },
+      { m1: { role: 'db' } },
+    )
+    const first = desiredOn(snapshot, 'm1')
+    expect(desiredOn({ ...snapshot, revision: snapshot.revision + 1 }, 'm1')).toBe(first)
+    const { machines } = sketch({}, { m1: { role: 'web' } })
+    expect([first, desiredOn({ ...snapshot, machines }, 'm1')].map(({ units }) => units.size)).toEqual([1, 0])
+  })
 })

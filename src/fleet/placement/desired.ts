@@ -1,7 +1,7 @@
 // Which units an agent should have on its machine. Start here for the agent's side of placement.
 
 import type { MachineId } from '../../history/event.ts'
-import type { Job, Snapshot } from '../snapshot.ts'
+import type { FleetMachine, Job, Snapshot } from '../snapshot.ts'
 import type { TargetState, Unit, UnitName } from '../unit.ts'
 import { conflicts } from './checks.ts'
 import { agentOn, clusterOf } from './cluster.ts'
@@ -31,7 +31,19 @@ export interface Desired {
 export function desiredOn(snapshot: Snapshot, machine: MachineId): Desired {
   const present = snapshot.machines.get(machine)
   if (present === undefined) return { units: new Map(), dropped: new Map(), unknown: [...snapshot.jobs.keys()] }
-  const { settled } = agentOn(snapshot, present)
+  const { jobs } = snapshot
+  let byMachine = known.get(jobs)
+  if (byMachine === undefined) known.set(jobs, (byMachine = new Map()))
+  let desired = byMachine.get(present)
+  if (desired === undefined) byMachine.set(present, (desired = workedOut(snapshot, present)))
+  return desired
+}
+
+/** Agents and judges ask again with each change of the registry, and most changes are of claims and leases. */
+const known = new WeakMap<Snapshot['jobs'], Map<FleetMachine, Desired>>()
+
+function workedOut(snapshot: Snapshot, machine: FleetMachine): Desired {
+  const { settled } = agentOn(snapshot, machine)
   const { unknown, idleGlobals, scheduled, possible } = clusterOf(snapshot)
   /** Global units whose rival cannot be read: nobody can say which of the two is to be here. */
   const inDoubt: UnitName[] = []
@@ -43,7 +55,7 @@ export function desiredOn(snapshot: Snapshot, machine: MachineId): Desired {
     if (unit.requirements.global && [...possible].some((other) => conflicts(unit, ...other))) inDoubt.push(name)
     else units.set(name, { unit, targetState, job })
   }
-  const idle = [...(scheduled.get(machine)?.idle ?? []), ...idleGlobals].map((name) => [name, INACTIVE] as const)
+  const idle = [...(scheduled.get(machine.id)?.idle ?? []), ...idleGlobals].map((name) => [name, INACTIVE] as const)
   const dropped = new Map([...settled.dropped, ...idle].toSorted(([a], [b]) => (a < b ? -1 : 1)))
   return { units, dropped, unknown: inDoubt.length === 0 ? unknown : [...unknown, ...inDoubt].toSorted() }
 }

@@ -85,18 +85,24 @@ function inOrder(
   const units = new Map(unknown)
   const dropped = new Map<UnitName, string>()
   const replacers = replacement.any ? new Set<Unit>() : undefined
+  // most units have no Conflicts=, and only these can keep such a one away
+  const objectors = new Map([...unknown].filter(([, other]) => other !== undefined && hasConflicts(other)))
   for (const unit of [...scheduled, ...globals]) {
     const by = replacers && [...replacers].find((other) => replacement.moves(other, unit))
-    const against = by ? [] : [...units].filter(([name, other]) => conflicts(unit, name, other))
+    const rivals = hasConflicts(unit) ? units : objectors
+    const against = by ? [] : [...rivals].filter(([name, other]) => conflicts(unit, name, other))
     if (by) dropped.set(unit.name, replaceProblem(by.name))
     else if (against.length > 0) dropped.set(unit.name, conflictProblem(against.map(([name]) => name)))
     else {
       units.set(unit.name, unit)
+      if (hasConflicts(unit)) objectors.set(unit.name, unit)
       replacers?.add(unit)
     }
   }
   return { units, dropped }
 }
+
+const hasConflicts = ({ requirements }: Unit): boolean => requirements.conflicts.length > 0
 
 /** By name, but a unit after those that replace it. The recursion ends, since units in a circle do not replace each other. */
 function replacersFirst(units: readonly Unit[], replacement: Replacement): Unit[] {
