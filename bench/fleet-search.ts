@@ -15,6 +15,9 @@ import { type Row, row } from './row.ts'
 const A_MINUTE = 60_000
 const ROUNDS = 5
 
+/** V8 optimises late here (src/v8/flags.ts), and rounds get quicker for about so many: the first ten seconds of a hunt. */
+const WARM_UP_ROUNDS = 20
+
 const { machines } = cluster({ members: 3, workers: 7 })
 const topology = {
   machines: machines.map((machine, index) => ({
@@ -81,12 +84,12 @@ function hunted(): number {
 
 /** Milliseconds in the simulation for each of processor time, once all is compiled: the median of some rounds. */
 function ratio(simulated: () => number): number {
-  const ratios = Array.from({ length: 1 + ROUNDS }, () => {
+  const ratios = Array.from({ length: WARM_UP_ROUNDS + ROUNDS }, () => {
     let virtualMs = 0
     const seconds = processorSeconds(() => (virtualMs = simulated()))
     return virtualMs / (1_000 * seconds)
   })
-  return ratios.slice(1).toSorted((a, b) => a - b)[ROUNDS >> 1] as number
+  return ratios.slice(WARM_UP_ROUNDS).toSorted((a, b) => a - b)[ROUNDS >> 1] as number
 }
 
 export function* fleetSearchRows(): Generator<Row> {
