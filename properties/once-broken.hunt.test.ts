@@ -263,3 +263,35 @@ test('the claim of an OnFailure= is kept while the unit that names it stops', ()
   const told = ofB.filter((kind) => ['unit.claimed', 'unit.up', 'unit.down', 'unit.unclaimed'].includes(kind))
   expect(told).toEqual(['unit.claimed', 'unit.up', 'unit.down', 'unit.unclaimed'])
 })
+
+test.each([
+  ['a timer', '[Timer]\nOnActiveSec=1\nOnUnitActiveSec=2\nAccuracySec=1ms\n'],
+  ['a global timer', '[Timer]\nOnActiveSec=1\nOnUnitActiveSec=2\nAccuracySec=1ms\n\n[X-Fleet]\nGlobal=true\n'],
+])('%s whose target state cannot be read goes on starting its service', (_, timer) => {
+  const runsWith = (...steps: readonly Step[]): number => {
+    const { judgement, recording } = runTrialNow(
+      simWorld,
+      {
+        ...{ seatrial: 'schedule', version: 1, seed: 0, tuning: fleetTimes(QUICK) },
+        topology: { machines: cluster({ both: 1 }).machines.map(withFleet) },
+        steps: [
+          {
+            when: { at: 0 },
+            do: 'load-unit',
+            machine: 'm0',
+            unit: 'a.service',
+            file: '[Service]\nType=oneshot\nExecStart=/usr/bin/true\n',
+          },
+          { when: { at: 1_000 }, do: 'start-unit', machine: 'm0', unit: 'a.timer', file: timer },
+          ...steps,
+          { when: { at: 9_000 }, do: 'wait' },
+        ],
+      },
+      reference,
+    )
+    expect(judgement.verdict).toBe('holds')
+    return recording.events.filter(({ kind }) => kind === 'unit.up').length
+  }
+  const garbled = runsWith({ when: { at: 3_000 }, do: 'garble-state', unit: 'a.timer', state: 'Launched' })
+  expect([garbled, runsWith()]).toEqual([4, 4])
+})

@@ -170,9 +170,10 @@ describe('one machine', () => {
     t.create(UNIT, 'loaded')
     t.schedule(UNIT, 'm0')
     t.pass(2000)
+    expect(t.manager.unit('b.service')?.alive).toBe(true)
     expect(t.manager.unit(UNIT)).toBeDefined()
     const told = t.m0.told.filter(({ kind }) => kind.includes('claimed')).map(({ kind }) => kind)
-    expect(told).toEqual(state === 'launched' ? ['unit.claimed'] : [])
+    expect(told).toEqual(['unit.claimed'])
   })
 
   test('what cannot be read is left as it is', () => {

@@ -8,7 +8,7 @@ import type { ManagedUnit } from '../manager/manager.ts'
 import { agentInterest } from '../placement/concerns.ts'
 import type { Snapshot } from '../snapshot.ts'
 import type { UnitName } from '../unit.ts'
-import { claimCalled, idleCircles, withCalled, withUnknown } from './called.ts'
+import { calledOn, claimCalled, idleCircles, withCalled, withUnknown } from './called.ts'
 import { askForClaim, giveBackClaims } from './claiming.ts'
 import type { Current } from './current.ts'
 import { keepFence, tellFence } from './fence.ts'
@@ -69,7 +69,7 @@ function* pass(parts: FleetParts, memory: AgentMemory, rules: AgentRules): Progr
   rules.adopt(manager, memory, desired)
   const current = manager.units().map((unit) => currentOf(unit, memory, rules, snapshot, config.machine))
   const startable = withUnknown(desired, snapshot, config.machine)
-  const called = rules.onCall(startable.units)
+  const called = calledOn(startable, snapshot, config.machine, current, rules)
   manager.holdBack?.(idleCircles(desired, called))
   const wanted = withCalled(desired, called, current, memory)
   yield* perform(parts, memory, rules, tasksFor(wanted, current, memory.filesChanged, rules), snapshot)

@@ -14,6 +14,7 @@ import type { Current } from './current.ts'
 import { isLoaded } from './files.ts'
 import { NO_CLAIM, whyNoFileYet } from './may-start.ts'
 import type { AgentMemory } from './memory.ts'
+import type { AgentRules } from './rules.ts'
 
 /** What is wanted, with the machine's units whose target state cannot be read as loaded ones: systemd starts them for others all the same. */
 export function withUnknown(wanted: Desired, { jobs }: Snapshot, machine: MachineId): Desired {
@@ -24,6 +25,29 @@ export function withUnknown(wanted: Desired, { jobs }: Snapshot, machine: Machin
     if (job?.unit && job.target === machine) units.set(name, { unit: job.unit, targetState: 'loaded', job })
   }
   return { ...wanted, units }
+}
+
+/**
+ * The units that are on call. One that is here and whose record cannot be read may be running, and keeps those that it needs: to stop
+ * the database of such an app would stop the app.
+ */
+export function calledOn(
+  startable: Desired,
+  { jobs }: Snapshot,
+  machine: MachineId,
+  current: readonly Current[],
+  { onCall }: Pick<AgentRules, 'onCall'>,
+): ReadonlySet<UnitName> {
+  const called = onCall(startable.units)
+  if (startable.unknown.length === 0) return called
+  const units = new Map(startable.units)
+  for (const { name } of current.filter((here) => startable.unknown.includes(here.name))) {
+    const job = jobs.get(name)
+    if (!job?.unit || job.targetState === 'loaded') continue
+    if (job.target === machine || job.unit.requirements.global)
+      units.set(name, { unit: job.unit, targetState: 'launched', job })
+  }
+  return new Set([...called, ...onCall(units)])
 }
 
 /**

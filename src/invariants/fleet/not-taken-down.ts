@@ -1,9 +1,11 @@
 import type { Snapshot } from '../../fleet/snapshot.ts'
 import { claimsOn, fencedOf, placeOf, registeredAt } from './by-subject.ts'
+import { copiesOn } from './copies.ts'
 import { goesDown } from './going-down.ts'
 import { givenTimeToStop } from './killed-early.ts'
 import { CLOCK_SLACK_MS, heardBy } from '../history/clock-slack.ts'
 import { both, held, type Invariant, violated } from '../invariant.ts'
+import { timelinesOf } from '../history/timelines.ts'
 import { clock } from '../history/clock.ts'
 import { behindMs, heardSince, unitOf, versionsDuring, versionsSince } from './registry-history.ts'
 import type { RegistryVersions } from './registry-version.ts'
@@ -16,7 +18,7 @@ import type { View } from '../history/view.ts'
  * running unit: it is a violation if the registry wanted the unit there at some time since the machine joined, and ever
  * since. A unit that is not global may also be stopped once its claim is lost. Units that the fence kills do not count, nor those
  * that systemd stops for the sake of another one. One that systemd started for another, though it was only to be loaded, is not
- * to be stopped as long as that one is to run. For records that cannot be read see `unknown-left-alone`.
+ * to be stopped as long as that one is to run, or runs and cannot be read. For a unit whose own record cannot be read see `unknown-left-alone`.
  */
 export const notTakenDown: Invariant = {
   id: 'not-taken-down',
@@ -46,9 +48,21 @@ function holdsClaim(view: View, stop: Stop): boolean {
   const claim = claimsOn(view, placeOf(stop)).lastUntil(at)
   if (claim === undefined || fencedOf(view, machine).hasBetween(claim.at, at)) return false
   const since = versionsSince(view, claim.revision, heardBy(view, at))
+  const givenBack = givenBackAfter(view, stop)
   // from the end, since a claim is mostly lost shortly before the stop
-  return since.findLast(({ snapshot }) => snapshot.claims.get(unit) !== machine) === undefined
+  const lost = since.findLast(({ revision, snapshot }) => revision < givenBack && snapshot.claims.get(unit) !== machine)
+  return lost === undefined
 }
+
+/** The revision at which the machine itself deleted the claim after the stop, which is no reason for that. Infinity: it did not. */
+function givenBackAfter(view: View, stop: Stop): number {
+  const told = unclaimsOn(view, placeOf(stop)).firstFrom(stop.at)
+  const version = told && versionsSince(view, told.revision, heardBy(view, stop.at)).at(0)
+  if (told === undefined || version?.revision !== told.revision || version.at < stop.at) return Infinity
+  return version.snapshot.machines.has(stop.machine) ? told.revision : Infinity // else it may have gone with the session
+}
+
+const unclaimsOn = timelinesOf('unit.unclaimed', placeOf)
 
 /** When the machine's fleet joined last before this process was asked for. A start that takes long may outlast a session. */
 const joinedAt = (view: View, stop: Stop): number => registeredAt(view, stop.machine, restedAt(view, stop)) ?? 0
@@ -86,14 +100,21 @@ function isWantedThroughout(known: RegistryVersions, stop: Stop): boolean {
  */
 function isOnCallThroughout(view: View, stop: Stop): boolean {
   const { up, unit, at } = stop
+  const wanted = (snapshot: Snapshot): Wanted => wantedOn(snapshot, stop, (other) => ranUntil(view, other, stop))
   let isOnCall = false
-  for (const { snapshot } of versionsBetween(view, up.at, at)) {
-    isOnCall = wantedOn(snapshot, stop) === 'on call'
+  for (const { snapshot } of versionsDuring(view, up.at, heardBy(view, at))) {
+    isOnCall = wanted(snapshot) === 'on call'
     if (!isOnCall) return false
   }
   const before = versionsDuring(view, Math.min(up.at - behindMs(view), heardSince(view, up.at)), up.at)
   if (!isOnCall || before.some(({ snapshot }) => snapshot.jobs.get(unit)?.targetState === 'launched')) return false
   // or it was called, let go and called again, and the machine had heard only of the first
-  const words = Array.from(before, ({ snapshot }) => wantedOn(snapshot, stop))
+  const words = Array.from(before, ({ snapshot }) => wanted(snapshot))
   return words.lastIndexOf('no') <= words.indexOf('on call')
 }
+
+/** It ran on that machine at the stop, or was asked to end just before: systemd stops what needs a unit first. */
+const ranUntil = (view: View, unit: string, { machine, at }: Stop): boolean =>
+  [...copiesOn(view, unit, machine).around(at, at - CLOCK_SLACK_MS)].some(
+    ({ end }) => end === undefined || end.at > at || (end.kind === 'unit.down' && end.asked === true),
+  )

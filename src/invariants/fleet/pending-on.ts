@@ -8,8 +8,9 @@ import { conditionOf } from '../rules/conditions.ts'
 import { Settings } from '../../fleet/manager/read/settings.ts'
 import { tiesOf } from '../../fleet/manager/read/ties.ts'
 import type { Unit } from '../../fleet/unit.ts'
-import { hasAllItNeeds, onCall, startedWith, withThoseBehind } from '../rules/ties.ts'
+import { hasAllItNeeds, startedWith, withThoseBehind } from '../rules/ties.ts'
 import { areInConflict } from '../rules/units.ts'
+import { onCallOn } from './on-call.ts'
 import { isAtRest, isStarting, isStartingOrStopping, isUnusable } from './shown-units.ts'
 import { isPlain } from './stops.ts'
 import type { UnitProcesses } from './unit-processes.ts'
@@ -33,7 +34,7 @@ export interface KnownOfUnits {
 export function* pendingOn(known: KnownOfUnits, id: MachineId): Generator<string> {
   const { snapshot, shown, processes } = known
   const { units, unknown } = desiredOn(snapshot, id)
-  const called = onCall(new Map([...unreadableOn(snapshot, id, unknown), ...units]))
+  const called = onCallOn(snapshot, id)
   const timers = [...units.values()].filter(
     ({ unit, targetState }) => unit.name.endsWith('.timer') && targetState === 'launched',
   )
@@ -77,18 +78,6 @@ function leftBy(unit: Unit | undefined): string {
   if (mode?.value === 'none') return ' (with KillMode=none, only ExecStop= would have ended it)'
   const sendsKill = new Settings(options).flag('Service', 'SendSIGKILL')
   return sendsKill === false ? ' (with SendSIGKILL=no, nothing makes it end)' : ''
-}
-
-/** Units of the machine whose target state cannot be read, as loaded ones: systemd starts them for others, and others for them. */
-function* unreadableOn(
-  { jobs }: Snapshot,
-  id: MachineId,
-  unknown: readonly string[],
-): Generator<[string, DesiredUnit]> {
-  for (const name of unknown) {
-    const job = jobs.get(name)
-    if (job?.unit && job.target === id) yield [name, { unit: job.unit, targetState: 'loaded', job }]
-  }
 }
 
 interface Circumstances {
