@@ -25,14 +25,14 @@ const refuse = (story: Story, times = 1): Story => {
   return story
 }
 
-describe('payload-fetched-again', () => {
-  const published = (behaviour?: Behaviour) => {
-    const story = offered()
-    const publish = { do: 'publish', version: '2.0.0', channel: 'alpha', behaviour, when: { at: 0 } } as const
-    story.setting = { ...story.setting, steps: [publish] } as typeof story.setting
-    return story
-  }
+const published = (behaviour?: Behaviour) => {
+  const story = offered()
+  const publish = { do: 'publish', version: '2.0.0', channel: 'alpha', behaviour, when: { at: 0 } } as const
+  story.setting = { ...story.setting, steps: [publish] } as typeof story.setting
+  return story
+}
 
+describe('payload-fetched-again', () => {
   test('is violated by a machine that refuses again what nothing alters any more', () => {
     const story = refuse(published()).phase('heal').phase('settle')
     breaks(
@@ -107,6 +107,35 @@ describe('downloads-back-off', () => {
     } as const
     for (let time = 0; time < 20; time++) full.tell('m0', failed)
     expect(about(full.judged(), 'downloads-back-off')).toEqual({ kind: 'holds', judged: 0 })
+  })
+
+  describe('of a machine whose clock is set back after its first try', () => {
+    const WAIT_MS = 300
+    /** It declines the offer at once, and again after each of so many waits. */
+    const declining = (backMs: number, waits: number): Story => {
+      const story = published()
+      const checked = { kind: 'update.checked', machine: 'm0', track: 'alpha', result: 'update' } as const
+      const decline = () => story.tell('m0', { ...checked, version: '2.0.0', why: 'it backs off' })
+      story.tell('m0', { kind: 'machine.clock', machine: 'm0', skewMs: backMs })
+      refuse(story.checked('m0', 'update', '2.0.0'))
+      story.tell('m0', { kind: 'machine.clock', machine: 'm0', skewMs: 0 })
+      decline()
+      for (let waited = 0; waited < waits; waited++) {
+        story.wait(WAIT_MS)
+        decline()
+      }
+      return story
+    }
+
+    test.each([
+      ['by so much longer', 5 * WAIT_MS, 11, 12],
+      ['no longer than the longest wait', 86_400_000, 20, 21],
+    ])('the wait may be %s', (_how, backMs, allowed, tooLong) => {
+      expect(about(declining(backMs, allowed).judged(), 'downloads-back-off')).toEqual({ kind: 'holds', judged: 1 })
+      expect(says(declining(backMs, tooLong).judged(), 'downloads-back-off')).toMatch(
+        /declined it still at .*: it backs off\.$/,
+      )
+    })
   })
 })
 

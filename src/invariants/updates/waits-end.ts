@@ -3,7 +3,6 @@
 
 import type { EventOf } from '../../history/event.ts'
 import { clock } from '../history/clock.ts'
-import { eventsOf } from '../history/kinds.ts'
 import { stoodStill } from '../history/stood-still.ts'
 import { traceOf } from '../history/traces.ts'
 import type { View } from '../history/view.ts'
@@ -21,11 +20,17 @@ const waitsAfter = (tries: number): number => Math.min(LONGEST, 4 ** tries / 2)
 
 export function putOffTooLong(view: View, failed: Failed, waitMs: number): Violation | undefined {
   const { machine, version } = failed
-  // the wait goes by the wall clock
-  if (!view.expected.sound.has(version) || eventsOf(view, 'machine.clock').some((set) => set.machine === machine))
-    return undefined
+  if (!view.expected.sound.has(version)) return undefined
   let tries = 0
+  // The wait goes by the wall clock. One that is set back makes it longer by as much, up to the longest wait from then on.
+  let [skewMs, furthestAheadMs] = [0, 0]
+  let declinesSince: number | undefined
   for (const event of traceOf(view, machine)) {
+    if (event.kind === 'machine.clock') {
+      skewMs = event.skewMs
+      furthestAheadMs = Math.max(furthestAheadMs, skewMs)
+      declinesSince = undefined
+    }
     // it has this one or a newer one, or has fallen back from that: other reasons to decline
     if (event.kind === 'slot.written' && !newer(version, event.version)) return undefined
     if (event.kind !== 'update.checked' || event.result !== 'update' || event.version !== version) continue
@@ -35,8 +40,11 @@ export function putOffTooLong(view: View, failed: Failed, waitMs: number): Viola
       tries++
       continue
     }
+    if (at < failed.at) continue
+    declinesSince ??= at
+    const byTries = failed.at + waitsAfter(Math.max(1, tries)) * waitMs + furthestAheadMs - skewMs
     // one wait more is for the spread
-    const dueAt = failed.at + (waitsAfter(Math.max(1, tries)) + 1) * waitMs + view.tuning.callTimeoutMs
+    const dueAt = Math.min(byTries, declinesSince + LONGEST * waitMs) + waitMs + view.tuning.callTimeoutMs
     if (at <= dueAt || stoodStill(view, machine, failed.at, at)) continue
     const says = `${machine} tried the payload of ${version} in vain at ${clock(failed.at)}, was to wait until ${clock(dueAt)} at most, and declined it still at ${clock(at)}: ${why}.`
     return { says, at, events: [failed.id, id] }
