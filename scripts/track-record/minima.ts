@@ -1,6 +1,10 @@
 // How well shrinking meets: from many seeds each seeded bug is found in other schedules, and should end in one.
 //
 //   npm run track-record -- --minima --seeds 10 --only 'lock|units'
+//
+// Where they end in several, `reports/minima/BUG/` has each, the commonest first: to compare them shows what shrinking has missed.
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import type { SeededBug } from '../../platforms/seeded-bugs/seeded-bug.ts'
 import { huntFor, huntToTheEnd } from '../../properties/hunts.ts'
@@ -22,13 +26,25 @@ function minimaOf(bug: SeededBug, seeds: number): Minima {
   for (let seed = 1; seed <= seeds; seed++) {
     const found = huntToTheEnd(huntFor(bug, seed), processorMs)
     if (found.kind !== 'found') continue
-    const text = JSON.stringify(found.minimal.schedule)
+    const text = JSON.stringify(found.minimal.schedule, undefined, 2)
     ends.set(text, (ends.get(text) ?? 0) + 1)
     times.push(found.shrink.ms / 1000)
   }
   const seconds = times.reduce((sum, time) => sum + time, 0)
-  const commonest = [...ends.values()].toSorted((one, other) => other - one)
-  return { finds: times.length, ends: commonest, seconds, slowest: Math.max(0, ...times) }
+  const commonest = [...ends].toSorted(([, one], [, other]) => other - one)
+  keep(
+    bug,
+    commonest.map(([text]) => text),
+  )
+  return { finds: times.length, ends: commonest.map(([, count]) => count), seconds, slowest: Math.max(0, ...times) }
+}
+
+function keep({ platform }: SeededBug, schedules: readonly string[]): void {
+  const folder = join(import.meta.dirname, '../../reports/minima', platform.name)
+  rmSync(folder, { recursive: true, force: true })
+  if (schedules.length < 2) return
+  mkdirSync(folder, { recursive: true })
+  for (const [index, text] of schedules.entries()) writeFileSync(join(folder, `${index + 1}.json`), `${text}\n`)
 }
 
 /** Other programs on the machine do not count. */

@@ -6,13 +6,17 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
-import { afterAll, expect, jest, test } from '@jest/globals'
+import { afterAll, afterEach, beforeEach, expect, jest, test } from '@jest/globals'
 import { Command } from 'commander'
 import { readSetting } from '../files.ts'
 import { initCommand, initOptions } from './init.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'seatrial-init-'))
 afterAll(() => rmSync(folder, { recursive: true }))
+beforeEach(() => {
+  for (const output of [process.stdout, process.stderr]) jest.spyOn(output, 'write').mockReturnValue(true)
+})
+afterEach(() => void jest.restoreAllMocks())
 const at = (name: string) => join(folder, name)
 
 const init = (...typed: string[]) =>

@@ -1,7 +1,7 @@
 // What a config or a file has for other units than that of locksmithd: fleet's, etcd's, anybody's.
 
 import { join } from 'node:path'
-import { describe, expect, test } from '@jest/globals'
+import { describe, expect, jest, test } from '@jest/globals'
 import { checkConfigCommand, type CheckConfigOptions } from '../commands/check-config.ts'
 import { initCommand } from '../commands/init.ts'
 import { folderForTests, heardOn } from '../files-fixture.ts'
@@ -14,6 +14,7 @@ const checked = (name: string, text: string, more: Partial<CheckConfigOptions> =
 
 async function initial(name: string, text: string) {
   const out = join(folder, 'cluster.yaml')
+  using _stdout = jest.spyOn(process.stdout, 'write').mockReturnValue(true)
   const { says } = await heardOn(process.stderr, () => initCommand([saved(name, text)], { out, force: true }))
   const { machines } = (await readSetting(out)).topology
   return { says, member: machines[0], worker: machines.at(-1) }
