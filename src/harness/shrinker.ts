@@ -80,6 +80,7 @@ export class Shrinker {
       brokeAt: () => this.#brokeAt(),
       firstFind: (smallest) => this.#firstFind(smallest),
       stop: (smallest) => isSmallEnough(smallest) || this.#isOver(),
+      isHalfSpent: () => this.#events > MOST_EVENTS / 2,
     })
     return { schedule, runs: runs + this.#draws }
   }

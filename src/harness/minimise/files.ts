@@ -56,13 +56,14 @@ const SHORT_MS = [1_000, 2_000]
 const UNIT_LIST = /(?<=^\w+=)\S+\.service(?: \S+\.service)+$/gm
 
 /**
- * With a program that is told nothing, or one thing less, or takes less time; with its last command alone; tidied; with
+ * With a program that is told nothing, or one thing less, or takes less time, or is the usual one; with its last command alone; tidied; with
  * the usual words for yes, for its own name and for another unit; with a list of units in order, or with one less in it.
  */
 export function plainerFiles(file: string, unit: string): readonly string[] {
   const last = file.match(COMMANDS)?.at(-1) ?? ''
   return [
     file.replace(/^(ExecStart=\S+) .*$/m, '$1'),
+    file.replace(/^ExecStart=\S+/m, 'ExecStart=/usr/bin/app'),
     ...[...last.matchAll(/ --[\w-]+(?: [^\s-]\S*)?/g)].map(([option]) => file.replace(option, '')),
     file.replaceAll(COMMANDS, '').replace('[Service]\n', (section) => section + last),
     ...SHORT_MS.map((most) => file.replaceAll(TIMES, (ms) => String(Math.min(most, Number(ms))))),

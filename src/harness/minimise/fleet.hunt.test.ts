@@ -41,6 +41,27 @@ describe('minimise, of units', () => {
     expect(tuning.fleet).toBeDefined()
   })
 
+  test('units that have to have the same file get a plainer one together', () => {
+    const needed = '\n[X-Fleet]\nGlobal=true\n'
+    const file = `[Service]\nExecStart=/usr/bin/true --stop-ms 800\nTimeoutStopSec=2\n${needed}`
+    const [setting] = fc.sample(drawn, { seed: 3, numRuns: 1 })
+    const machine = setting!.topology.machines.find(({ fleet }) => fleet)!.id
+    const steps = ['a', 'b'].map((name) => ({
+      when: { at: 0 },
+      do: 'load-unit',
+      machine,
+      unit: `${name}.service`,
+      file,
+    }))
+    const filesOf = (schedule: Schedule) => schedule.steps.filter(bringsUnit).map((step) => step.file)
+    const fails = (candidate: Schedule) => {
+      const [one, other] = filesOf(candidate)
+      return one === other && /Service.*ExecStart=.*X-Fleet.*Global=true/s.test(one ?? '')
+    }
+    const { schedule } = minimise({ ...setting!, steps: steps as Step[] }, fails, { keepTopology: false })
+    expect(filesOf(schedule)).toEqual([PLAIN_FILE + needed, PLAIN_FILE + needed])
+  })
+
   test('metadata that it takes to fail are kept', () => {
     const inZoneB = ({ topology }: Schedule) => topology.machines.some(({ fleet }) => fleet?.metadata['zone'] === 'b')
     const { topology, steps } = smallest(inZoneB)

@@ -2,7 +2,7 @@
 // files than it takes.
 
 import { hasFleet, type MachineSpec } from '../../machine/topology.ts'
-import { notApplicable } from '../../schedule/kinds.ts'
+import { notApplicable, simplerSteps } from '../../schedule/kinds.ts'
 import type { Schedule, Step } from '../../schedule/schedule.ts'
 import { onPlainClusters } from './cluster.ts'
 import {
@@ -83,6 +83,21 @@ export function plainUnits(search: Search): void {
     const files = [PLAIN_FILE, ...plainerFiles(step.file, step.unit), ...withoutGlobs(step.file, unitsIn(search.best))]
     return files.map((file) => ({ ...step, file }))
   })
+  plainSharedFiles(search)
+}
+
+/** Units that have the same file, as instances of a template do, may have to keep it in common: it changes for all at once. */
+function plainSharedFiles(search: Search): void {
+  const { best } = search
+  const shared = [...Map.groupBy(best.steps.filter(bringsUnit), ({ file }) => file).values()]
+  const others = shared.flatMap(([first, ...more]) => {
+    if (first === undefined || more.length === 0) return []
+    const shorter = simplerSteps(first).flatMap((step) => (bringsUnit(step) ? step.file : []))
+    return [...plainerFiles(first.file, first.unit), ...shorter].map((file) =>
+      best.steps.map((step) => (bringsUnit(step) && step.file === first.file ? { ...step, file } : step)),
+    )
+  })
+  others.some((steps) => search.try({ ...best, steps }))
 }
 
 /** A file that says one thing does what another did: of two programs that are slow to stop either will do. */

@@ -106,6 +106,16 @@ describe('minimise', () => {
         expect(endOf(times(5, hang), 3, own)).toEqual([hang, hang, hang])
     })
 
+    test('a find that loses nothing does not use up the runs before that', () => {
+      const find = { ...alone(Array.from({ length: 40 }, (_, at) => ({ ...hang, when: { at } }))), seed: 77 }
+      let runs = 0
+      const fails = (each: Schedule) =>
+        ++runs > 0 && (JSON.stringify(each) === JSON.stringify(find) || count(each, 'unlock') >= 3)
+      const budget = { stop: () => runs >= 1_000, isHalfSpent: () => runs >= 500 }
+      const { schedule } = minimise(find, fails, { keepTopology: false, firstFind: () => times(9, unlock), ...budget })
+      expect(schedule.steps).toEqual([unlock, unlock, unlock])
+    })
+
     test('what was reached is not lost by a stop on the way', () => {
       const stop = (smallest: Schedule) => count(smallest, 'unlock') > 0
       expect(endOf(times(5, hang), 3, { stop })).toEqual([hang, hang, hang])

@@ -51,6 +51,8 @@ export interface MinimiseOptions {
   readonly maxRuns?: number
   /** Asked before each candidate: true stops there too. */
   readonly stop?: (smallest: Schedule) => boolean
+  /** Asked before each candidate. True: what is left until `stop` has to be enough for the search from a common beginning. */
+  readonly isHalfSpent?: () => boolean
   /** Of the schedule that failed last, at first of the one that is given. Absent: more candidates are needed, and get less far. */
   readonly history?: () => readonly Event[]
   /** When the promise broke in that history. Absent: at its end. */
@@ -76,19 +78,24 @@ export function minimise(
     keepFiles = false,
     maxRuns = 3_000,
     stop = () => false,
+    isHalfSpent = () => false,
     history = () => [],
     brokeAt = () => Infinity,
     firstFind = () => undefined,
   }: MinimiseOptions,
 ): Minimised {
   const expecting = expectingAs(schedule)
-  const options = { keepTopology, leastMembers, maxRuns, stop, history, brokeAt }
+  // A large find that hangs on its latencies loses next to nothing by any pass, and would use up all runs before the common beginning.
+  let givesWay = !keepTopology && !keepFiles
+  const pauses = (best: Schedule): boolean => stop(best) || (givesWay && isHalfSpent())
+  const options = { keepTopology, leastMembers, maxRuns, stop: pauses, history, brokeAt }
   const own = new Search(schedule, (candidate) => fails(expecting(candidate)), options)
   const stages = stagesFor(keepTopology, keepFiles)
   const endOf = ({ best, runs }: Search): Minimised => ({ schedule: fieldsInOrder(expecting(best)), runs })
 
   if (!keepTopology) plainestStory(own)
   exhaust(own, stages)
+  givesWay = false
   if (own.spent) return endOf(own)
   if (keepTopology) {
     const calm = anyDay ? onCalmDay(own, stages) : undefined
