@@ -2,6 +2,7 @@
 // machines-known.ts: the limits of a rollout, safe mode and the stop at a first failure all go by which grants the server has as open.
 
 import { inFlightMs } from '../../machine/tuning.ts'
+import { startOf } from '../../machine/window.ts'
 import type { Instance } from '../../updates/rollout/instance.ts'
 import { clock } from '../history/clock.ts'
 import { lateCalls } from '../history/late-calls.ts'
@@ -17,7 +18,9 @@ export function grantsEndWithReason(view: View): Counted {
   const grantedAt = new Map<string, number>()
   for (const known of instancesOf(view)) {
     const { instance, previous, event, revision } = known
-    if (isGrant(known)) grantedAt.set(event.key, event.at)
+    // a store that has lost its majority may take the write long after the server has decided
+    const decidedAt = (instance?.grantedAt ?? Infinity) - startOf(view.startsAt)
+    if (isGrant(known)) grantedAt.set(event.key, Math.min(event.at, decidedAt))
     if (!previous?.updateInProgress || instance?.updateInProgress !== false) continue
     const { machine, lastUpdateVersion: version } = previous
     if (version === undefined || !newer(version, instance.version)) continue
