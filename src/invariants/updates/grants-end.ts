@@ -18,9 +18,7 @@ export function grantsEndWithReason(view: View): Counted {
   const grantedAt = new Map<string, number>()
   for (const known of instancesOf(view)) {
     const { instance, previous, event, revision } = known
-    // a store that has lost its majority may take the write long after the server has decided
-    const decidedAt = (instance?.grantedAt ?? Infinity) - startOf(view.startsAt)
-    if (isGrant(known)) grantedAt.set(event.key, Math.min(event.at, decidedAt))
+    if (isGrant(known)) grantedAt.set(event.key, decidedAt(view, known))
     if (!previous?.updateInProgress || instance?.updateInProgress !== false) continue
     const { machine, lastUpdateVersion: version } = previous
     if (version === undefined || !newer(version, instance.version)) continue
@@ -32,6 +30,10 @@ export function grantsEndWithReason(view: View): Counted {
   }
   return held(0)
 }
+
+/** A store that has lost its majority may take the write of a grant long after the server has decided. */
+const decidedAt = (view: View, { instance, event }: InstanceVersion): number =>
+  Math.min(event.at, (instance?.grantedAt ?? Infinity) - startOf(view.startsAt))
 
 function isCalledBack(view: View, { track, lastUpdateVersion = '' }: Instance, revision: number): boolean {
   const catalogue = catalogueAt(view, revision)
