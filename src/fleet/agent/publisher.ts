@@ -22,6 +22,8 @@ export interface PublisherRules {
 
 const RETRY_MS = 500
 const RETRY_MOST_MS = 5000
+/** Where calls are given up soon, nobody expects a state to stay wrong for seconds. */
+const RETRY_MOST_CALLS = 4
 
 /** The outcome of a write is unknown: the registry may hold any state of the unit. */
 const UNSURE = 'unsure'
@@ -59,7 +61,7 @@ export function* publishStates(
     latest: new Map(),
     published: new Map(),
     writing: new Set(),
-    backOff: new BackOff(RETRY_MS, RETRY_MOST_MS),
+    backOff: new BackOff(RETRY_MS, Math.min(RETRY_MOST_MS, RETRY_MOST_CALLS * config.callTimeoutMs)),
     swept: false,
   }
   for (;;) {

@@ -60,6 +60,8 @@ const WATCHED = { key: PREFIX, rangeEnd: STATES } as const
 
 const LEAST_WAIT_MS = 100
 const MOST_WAIT_MS = 3000
+/** Where calls are given up soon, nobody expects a cache to stay behind for seconds. */
+const MOST_WAIT_CALLS = 3
 
 /** From one look at the watch to the next, in time-outs of a call. */
 const CALLS_BETWEEN_LOOKS = 2
@@ -131,7 +133,7 @@ class WatchedCache implements RegistryCache {
   }
 
   *#run(): Program<void> {
-    const backOff = new BackOff(LEAST_WAIT_MS, MOST_WAIT_MS)
+    const backOff = new BackOff(LEAST_WAIT_MS, Math.min(MOST_WAIT_MS, MOST_WAIT_CALLS * this.#config.callTimeoutMs))
     for (;;) {
       const heard: boolean = (this.#lost ? yield* this.#read() : true) && (yield* this.#watch())
       if (heard) backOff.reset()

@@ -9,9 +9,9 @@ export class BackOff {
   #nextMs: number
 
   constructor(firstMs: number, mostMs: number) {
-    this.#firstMs = firstMs
+    this.#firstMs = Math.min(firstMs, mostMs)
     this.#mostMs = mostMs
-    this.#nextMs = firstMs
+    this.#nextMs = this.#firstMs
   }
 
   /** Sleeps between half of what is due and the whole of it. */
