@@ -6,8 +6,8 @@ import { allOf, type Counted, each, held, type Invariant, violated } from '../in
 import { answersOf, appliedOf } from '../history/applied.ts'
 import { eventsOf } from '../history/kinds.ts'
 import { clock } from '../history/clock.ts'
-import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
-import { fleetIdOf, unitOf, versionsDuring } from './registry-history.ts'
+import { CLOCK_SLACK_MS, heardBy } from '../history/clock-slack.ts'
+import { fleetIdOf, registryOf, unitOf, versionsDuring } from './registry-history.ts'
 import type { RegistryVersion } from './registry-version.ts'
 import type { BroughtFile } from '../history/expected.ts'
 import type { View } from '../history/view.ts'
@@ -23,7 +23,7 @@ export const askedFileRuns: Invariant = {
   promise: 'Whoever starts a file gets that file started and no other, also in place of an earlier one.',
   nature: 'safety',
   cases: 'file',
-  judge: allOf(filesStored, noneMadeUp, claimedFilesRun),
+  judge: allOf(filesStored, noneMadeUp, noOtherLaunched, claimedFilesRun),
 }
 
 function filesStored(view: View): Counted {
@@ -64,6 +64,33 @@ function noneMadeUp(view: View): Counted {
     }
   }
   return held(0)
+}
+
+/** The registry may have had the file as launched already, so that its owner was told the truth, and another file gets the start. */
+function noOtherLaunched(view: View): Counted {
+  const { states, files } = view.expected
+  const starts = Map.groupBy(
+    eventsOf(view, 'step.applied').filter(({ step }) => states.get(step)?.state === 'launched'),
+    ({ step }) => states.get(step)?.unit,
+  )
+  for (const { jobs, snapshot, at } of starts.size === 0 ? [] : registryOf(view)) {
+    for (const { name, part, event } of jobs) {
+      const { targetState, unit } = snapshot.jobs.get(name) ?? {}
+      if (part !== 'target-state' || targetState !== 'launched' || unit === undefined) continue
+      const open = starts.get(name)?.filter((asked) => mayBeAtWork(view, asked, at)) ?? []
+      const [asked] = open
+      if (!asked || open.some(({ step }) => (files.get(step)?.read()?.hash ?? unit.hash) === unit.hash)) continue
+      const says = `${name} was launched at ${clock(at)} with a file that nobody had asked to start: whoever was to ${asked.does} had brought another.`
+      return violated({ says, at, events: [asked.id, event.id] })
+    }
+  }
+  return held(0)
+}
+
+/** A request that was not answered as done may take effect at any later time. */
+function mayBeAtWork(view: View, asked: EventOf<'step.applied'>, at: number): boolean {
+  const answered = answersOf(view).get(asked.step)
+  return asked.at <= at + CLOCK_SLACK_MS && (answered?.outcome !== 'ok' || at <= heardBy(view, answered.at))
 }
 
 function claimedFilesRun(view: View): Counted {

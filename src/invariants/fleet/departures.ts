@@ -40,8 +40,16 @@ const MAY_DISTURB = [
   'store.quorum',
 ] as const
 
-/** Something else happened since shortly before the machine began to go down. */
-export function isDisturbed(view: View, { machine, why, started }: Departure, until: number): boolean {
+/**
+ * Something else happened since shortly before the machine began to go down.
+ * @param isHarmless of a step, by its number
+ */
+export function isDisturbed(
+  view: View,
+  { machine, why, started }: Departure,
+  until: number,
+  isHarmless: (step: number) => boolean = () => false,
+): boolean {
   const off = why === 'shutdown' ? offsOf(view, machine).firstFrom(started.at) : undefined
   const from = Math.min(started.at, off ? leavesFrom(view, off) : Infinity) - view.tuning.callTimeoutMs
   if (!isCalm(view, from - view.tuning.callTimeoutMs, from - 1)) return true
@@ -49,7 +57,7 @@ export function isDisturbed(view: View, { machine, why, started }: Departure, un
   return eventsAmong(view, ...MAY_DISTURB).some((event) => {
     if (onlyLooks(view, event)) return false
     // the request to go down is nothing else
-    if (event.kind === 'step.applied' && requests.get(event.step) === machine) return false
+    if (event.kind === 'step.applied' && (requests.get(event.step) === machine || isHarmless(event.step))) return false
     // a fault takes hold a moment before it is told
     const at = event.kind === 'step.applied' ? event.at - CLOCK_SLACK_MS : event.at
     return event.at >= from && at < until && !('machine' in event && event.machine === machine)

@@ -24,8 +24,8 @@ const CALLS_TO_LEAVE = 4
 
 /**
  * Whoever goes without a word is waited for, and its units with it, until it has been away for two lifetimes of a lease. Judged
- * where nothing but the reboot or the shutdown happened. Source: coreos/fleet #149 (units of a machine that was shut
- * down did not move).
+ * where nothing happened but the reboot or the shutdown, and orders about units. Source: coreos/fleet #149 (units of a
+ * machine that was shut down did not move).
  */
 export const leavesInOrder: Invariant = {
   id: 'leaves-in-order',
@@ -73,12 +73,13 @@ function leftIn(registry: Snapshot | undefined, id: string): string | undefined 
 const unclaimedBy = timelinesOf('unit.unclaimed', ({ machine }) => machine)
 
 function* goneUndisturbed(view: View): Generator<Gone> {
+  const isAboutUnit = (step: number): boolean => view.expected.states.has(step)
   for (const departure of departuresIn(view)) {
     const { machine, why, started } = departure
     const id = fleetIdOf(view, machine)
     if (id === undefined || sharesId(view, machine)) continue
     const off = offOf(view, id).firstFrom(started.at)
-    if (off?.why !== why || isDisturbed(view, departure, off.at)) continue
+    if (off?.why !== why || isDisturbed(view, departure, off.at, isAboutUnit)) continue
     const left = [...copiesAt(view, machine).around(off.at)].filter(({ end }) => end === undefined || end === off)
     if (left.every((copy) => endsWhenKilled(view, copy))) yield { departure, id, off }
   }

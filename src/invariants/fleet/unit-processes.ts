@@ -30,9 +30,9 @@ export class UnitProcesses {
   readonly #fencedAt = new Map<MachineId, number>()
   /** By unit and id, those that are active without a process. */
   readonly #withoutProcess = new Set<string>()
-  /** Units whose target state is not launched. */
-  readonly #recalled = new Set<string>()
-  /** By unit, the ids of the machines that stopped it while it was recalled, and have not tried to start it since. */
+  /** Until when the target state of a unit was last another than launched; Infinity: it is so now. */
+  readonly #recalledUntil = new Map<string, number>()
+  /** By unit, the ids of the machines that stopped a process of it that was recalled, and have not tried to start it since. */
   readonly #stopped = new Map<string, Set<MachineId>>()
   /** By id, the machine that was registered under it last. What its twin goes through changes nothing. */
   readonly #joined = new Map<MachineId, MachineId>()
@@ -105,7 +105,7 @@ export class UnitProcesses {
     if (load === 'not-found') this.#tried.get(unit)?.get(id)?.delete(toldBy(state))
     else if (active === 'failed') this.#hasTried(unit, toldBy(state), true, id)
     else if (isStarting(state)) this.#fenced.get(id)?.delete(unit) // it is started again, come what may
-    else if (active === 'deactivating' && this.#recalled.has(unit) && this.runs(id, unit)) {
+    else if (active === 'deactivating' && this.#runsRecalled(id, unit)) {
       this.#stopped.set(unit, (this.#stopped.get(unit) ?? new Set()).add(id))
     }
     if (!this.hasRun(id, unit)) this.#startedOnce.delete(placeOf(state))
@@ -126,8 +126,15 @@ export class UnitProcesses {
 
   /** The target state of a unit was written, or is gone with it. */
   targeted(event: EventOf<'store.put' | 'store.deleted'>, unit: string): void {
-    if (event.kind === 'store.put' && event.value === 'launched') this.#recalled.delete(unit)
-    else this.#recalled.add(unit)
+    if (event.kind !== 'store.put' || event.value !== 'launched') this.#recalledUntil.set(unit, Infinity)
+    else if (this.#recalledUntil.get(unit) === Infinity) this.#recalledUntil.set(unit, event.at)
+  }
+
+  /** It may have been launched again since: a stop that waits for other units shows only when its turn has come. */
+  #runsRecalled(id: MachineId, unit: string): boolean {
+    const until = this.#recalledUntil.get(unit)
+    if (until !== undefined) for (const up of this.on(id)) if (up.unit === unit && up.at < until) return true
+    return false
   }
 
   /**
