@@ -130,7 +130,7 @@ const rooms = [
     room: 'reporting',
     code: [
       ...['history/(?:codec|triggers)\\.ts', 'schedule/(?:words|schedule|kinds|shortest)\\.ts', 'runtime/json\\.ts'],
-      ...['locksmith/semaphore\\.ts', 'machine/(?:topology|window|window-times)\\.ts'],
+      ...['locksmith/semaphore\\.ts', 'machine/(?:topology|window|window-times|odd-times)\\.ts'],
       ...['updates/version\\.ts', 'updates/server/(?:keys|instance-codec)\\.ts'],
       ...['updates/rollout/(?:catalogue|catalogue-codec|policy)\\.ts', 'updates/omaha/denial\\.ts'],
       ...['fleet/registry/(?:keys|parse-key|codecs|replay)\\.ts', 'fleet/placement/(?:explain|cluster)\\.ts'],

@@ -58,7 +58,10 @@ export const globalReplica = (ms: number): DrawnUnit => ({
 const stopsSlowly = (unit: DrawnUnit): DrawnUnit => ({ ...unit, text: unit.text.replace(APP, `${APP} --stop-ms 300`) })
 
 /** It runs on until systemd kills it: long enough for all that others do meanwhile, a new engine's first steps too. */
-const stopsLast = (unit: DrawnUnit): DrawnUnit => ({ ...unit, text: unit.text.replace(APP, `${APP} --ignore-term`) })
+export const stopsLast = (unit: DrawnUnit): DrawnUnit => ({
+  ...unit,
+  text: unit.text.replace(APP, `${APP} --ignore-term`),
+})
 
 export const SLOW_START_MS = 3_000
 

@@ -19,6 +19,9 @@ const written = (sections: Readonly<Record<string, readonly string[]>>): string 
     .flatMap(([name, lines]) => (lines.length === 0 ? [] : [`[${name}]\n${lines.join('\n')}\n`]))
     .join('\n')
 
+/** No other machine may run it. */
+export const pinnedTo = (id: string) => service('at-home', { fleet: [`MachineID=${id}`] })
+
 /** @param machines the ids of those that run units */
 export const usualUnits = (
   machines: readonly string[],
@@ -56,5 +59,5 @@ export const usualUnits = (
   service('hermit', { fleet: ['Conflicts=in-*.service', 'Conflicts=d?.service'] }),
   service('zoned-global', { fleet: ['Global=true', 'MachineMetadata=zone=a'] }),
   service('picky', { fleet: ['MachineMetadata="zone=a" "zone=b"', 'Conflicts=pinned@*.service'] }),
-  ...machines.slice(0, 1).map((id) => service('at-home', { fleet: [`MachineID=${id}`] })),
+  ...machines.slice(0, 1).map(pinnedTo),
 ]

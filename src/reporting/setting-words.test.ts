@@ -1,5 +1,6 @@
 import { expect, test } from '@jest/globals'
 import type { MachineSpec } from '../machine/topology.ts'
+import { LEISURELY, QUICK, QUICK_FLEET, REALISTIC, type Tuning } from '../machine/tuning.ts'
 import { cluster } from '../schedule/arbitrary.ts'
 import type { Step } from '../schedule/schedule.ts'
 import { formats } from './formats/index.ts'
@@ -52,4 +53,16 @@ test.each(formats.filter(({ id }) => id !== 'json'))('the report as $id has them
 test('a password on the line after its flag is left out too', () => {
   const file = '[Service]\nExecStart=/bin/app --password \\\n\thidden\n'
   expect(settingWords(resultWith([], file))).toEqual(['u0.service (step 1): ExecStart=/bin/app --password …'])
+})
+
+test('a few times that are not those of the pace are named, and times of their own are not', () => {
+  const linesWith = (tuning: Tuning) => {
+    const result = resultWith([])
+    return settingWords({ ...result, schedule: { ...result.schedule, tuning } })
+  }
+  const fleet = { ...QUICK_FLEET, fenceMs: 2_500 }
+  expect(linesWith({ ...QUICK, bootMs: 40, fleet })).toEqual([
+    'times: bootMs 40 (usually 200), fleet.fenceMs 2500 (usually 500)',
+  ])
+  for (const tuning of [QUICK, REALISTIC, LEISURELY]) expect(linesWith(tuning)).toEqual([])
 })

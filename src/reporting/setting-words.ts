@@ -1,10 +1,12 @@
-// What the steps of a schedule do not say, and a reader needs beside them: what the machines are, and what is in the units' files.
-// In a smallest schedule all that is left of these matters.
+// What the steps of a schedule do not say, and a reader needs beside them: what the machines are, which of their times are unusual, and what
+// is in the units' files. In a smallest schedule all that is left of these matters.
 
 import { UnitFileInvalid } from '../fleet/unit-file/parse.ts'
 import { parseTypedUnitFile } from '../fleet/unit-file/typed.ts'
 import type { UnitOption } from '../fleet/unit-file/unit-file.ts'
+import { MOST_ODD_TIMES, oddTimesIn } from '../machine/odd-times.ts'
 import type { MachineSpec, Topology } from '../machine/topology.ts'
+import type { Tuning } from '../machine/tuning.ts'
 import { timesText } from '../machine/window-times.ts'
 import { zoneOf } from '../machine/window.ts'
 import type { Step } from '../schedule/schedule.ts'
@@ -21,7 +23,9 @@ const LONGEST_LINE = 300
 export function settingWords(result: RunResult): readonly string[] {
   const { judgement, schedule } = result
   const lines =
-    judgement.verdict === 'violated' ? [...machineLines(schedule.topology), ...fileLines(schedule.steps)] : []
+    judgement.verdict === 'violated'
+      ? [...machineLines(schedule.topology), ...timeLines(schedule.tuning), ...fileLines(schedule.steps)]
+      : []
   return [...lines.map((line) => printableLine(shortened(line, LONGEST_LINE))), ...calendarWords(result)]
 }
 
@@ -51,6 +55,12 @@ function traitsOf(spec: MachineSpec): string {
     fleet?.engine === false && 'engine disabled',
   ]
   return traits.filter(Boolean).join('; ')
+}
+
+/** `times: fleet.fenceMs 25000 (usually 5000)` */
+function timeLines(tuning: Tuning): readonly string[] {
+  const odd = oddTimesIn(tuning).map(({ time, value, usual }) => `${time.path} ${value} (usually ${usual})`)
+  return odd.length === 0 || odd.length > MOST_ODD_TIMES ? [] : [`times: ${odd.join(', ')}`]
 }
 
 /** `b.service (step 2): Conflicts=a.service; ExecStart=/usr/bin/app` */

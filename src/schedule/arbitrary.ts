@@ -14,6 +14,7 @@ import { policed } from './calendar-arbitrary.ts'
 import { withChannels } from './channels-arbitrary.ts'
 import { withDisabledEngines } from './disabled-engine-arbitrary.ts'
 import { withFleet, withFleetTimesIfNeeded, withHabits, withNeededLoaded, withoutDuty } from './fleet-arbitrary.ts'
+import { withWorkGoingDown } from './going-down-arbitrary.ts'
 import { withTimeForFloors } from './left-behind-arbitrary.ts'
 import { withLateChanges } from './late-changes-arbitrary.ts'
 import { asLoneStory } from './lone-story-arbitrary.ts'
@@ -33,6 +34,7 @@ import type { Schedule, Step } from './schedule.ts'
 import { stepsArbitrary } from './steps-arbitrary.ts'
 import { apartInTurns } from './turns-arbitrary.ts'
 import { withinFleetLock } from './within-fleetlock.ts'
+import { withOtherTimes } from './other-times-arbitrary.ts'
 import { asOtherKinds } from './other-kinds-arbitrary.ts'
 
 /** Which times to draw: those of production, short ones that suit containers too, or now the ones and now the others. */
@@ -125,8 +127,10 @@ function schedulesOf(options: ScheduleOptions): fc.Arbitrary<Schedule> {
   // units of ours may be added, and nobody has asked for few steps
   const mayAddUnits = units === SAMPLE_UNITS && maxSteps === undefined
   const isFixed = options.tuning !== undefined
+  // who asks for a pace may have its times written into a program
+  const isAnyPace = (options.pace ?? 'mixed') === 'mixed'
   const changedLater = (schedule: Schedule): Schedule =>
-    withLateChanges(mayAddUnits ? withAwaited(withOursNeeded(schedule)) : schedule)
+    withLateChanges(mayAddUnits ? withWorkGoingDown(withAwaited(withOursNeeded(schedule))) : schedule)
   const continued = (schedule: Schedule): Schedule =>
     (mayAddUnits && asRollingReboot(schedule)) ||
     (maxSteps === undefined && asRounds(schedule, isFixed)) ||
@@ -141,7 +145,7 @@ function schedulesOf(options: ScheduleOptions): fc.Arbitrary<Schedule> {
         return withinFleetLock({ ...own, steps: [...stepsFor(limits), ...own.steps] })
       }
       const varied = withSmallPages(withSameId(options.turns === true ? apartInTurns(schedule) : schedule))
-      return withinFleetLock(goOn(withTimeForFloors(varied)))
+      return withinFleetLock(goOn(withTimeForFloors(isAnyPace ? withOtherTimes(varied) : varied)))
     })
   const storiesOn = (setting: Setting) => stepsArbitrary({ ...setting, edges: edgesOf(setting) }, maxSteps ?? 12, units)
   const stories = clusters(2).chain((setting) => seeded(setting, storiesOn(setting)))

@@ -82,3 +82,19 @@ test('nothing is held up where no unit is started, or no machine runs any', () =
   expect(changedWhileHeldUp({ ...schedule, steps: [] }, 1)).toEqual([])
   expect(changedWhileHeldUp({ ...schedule, topology: { machines } }, 1)).toEqual([])
 })
+
+test('a client of FleetLock may turn to the store while its word that it is back is held up', () => {
+  const clients = machines.map((spec) => ({ ...spec, group: 'all', strategy: 'fleetlock' as const, channel: 'alpha' }))
+  const stories = Array.from({ length: 20 }, (_, chance) =>
+    rebootedWhileHeldUp({ ...schedule, topology: { machines: clients } }, chance),
+  )
+  const turning = stories.filter((steps) => steps.some((step) => step.do === 'configure'))
+  expect(turning.length).toBeGreaterThan(4)
+  for (const steps of turning) {
+    expect(steps.slice(1, 4)).toMatchObject([
+      { calls: 'requests', applied: true },
+      { strategy: 'etcd-lock' },
+      { do: 'ask-reboot' },
+    ])
+  }
+})

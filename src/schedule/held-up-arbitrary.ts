@@ -7,6 +7,7 @@ import { firstFleetOf, type MachineSpec, membersOf } from '../machine/topology.t
 import { numbersFrom, pickingBy } from './chance.ts'
 import { FEW_MACHINES } from './few-machines.ts'
 import type { Schedule, Step } from './schedule.ts'
+import { RESTART_MS } from './ways.ts'
 
 const CHANGES = ['start-unit', 'stop-unit', 'unload-unit', 'destroy-unit'] as const
 
@@ -83,7 +84,7 @@ const lockCallsOf = ({ strategy }: MachineSpec) => (strategy === 'fleetlock' ? '
 
 /**
  * A machine that has rebooted gives its lock back, which is held up; it is to reboot again at once, and then another machine of its
- * group is.
+ * group is. One that asked a FleetLock server may take the lock from the store by then.
  * @param chance as above
  */
 export function rebootedWhileHeldUp({ topology, tuning }: Schedule, chance: number): readonly Step[] {
@@ -103,6 +104,7 @@ export function rebootedWhileHeldUp({ topology, tuning }: Schedule, chance: numb
   const laterMs = below(halfMs)
   // Its daemon pauses before it goes on. A server gives a request up, and the machine relies on that: one only outlasts the next order.
   const [leastMs, moreMs] = lockCallsOf(spec) === 'writes' ? [lockBackoffMs, halfMs] : [laterMs, halfMs - laterMs]
+  const turns = spec.strategy === 'fleetlock' && spec.channel !== undefined && below(2) === 0
   const back = (plusMs: number) => ({ on: 'boot.good' as const, machine, plusMs })
   return [
     { when: { at: 0 }, do: 'ask-reboot', machine },
@@ -111,7 +113,12 @@ export function rebootedWhileHeldUp({ topology, tuning }: Schedule, chance: numb
       ...{ do: 'lose-answer', machine, calls: lockCallsOf(spec), applied: true },
       ...{ lateMs: 1 + leastMs + below(moreMs), count: 1, forMs: 2 * goodAfterMs },
     },
-    { when: back(laterMs), do: below(2) === 0 ? 'ask-reboot' : 'operator-reboot', machine },
+    ...(turns ? [{ when: back(laterMs), do: 'configure', machine, strategy: 'etcd-lock' } as const] : []),
+    {
+      when: back(laterMs + (turns ? RESTART_MS : 0)),
+      do: turns || below(2) === 0 ? 'ask-reboot' : 'operator-reboot',
+      machine,
+    },
     ...(other ? [{ when: back(laterMs + below(callTimeoutMs)), do: 'ask-reboot' as const, machine: other.id }] : []),
   ]
 }

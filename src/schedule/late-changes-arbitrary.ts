@@ -45,7 +45,7 @@ import { signaturesRequired } from './signatures-arbitrary.ts'
 import { stoppedAtRest } from './stopped-at-rest-arbitrary.ts'
 import { turnedAway } from './turned-away-arbitrary.ts'
 import { RESTART_MS, waysIn } from './ways.ts'
-import { wrongClocks } from './wrong-clocks-arbitrary.ts'
+import { failsByWrongClock, wrongClocks } from './wrong-clocks-arbitrary.ts'
 
 /** The steps that it adds to a schedule: none where that has no cluster for it. */
 type Story = (schedule: Schedule, chance: number) => readonly Step[]
@@ -139,6 +139,7 @@ const STORIES: readonly (readonly [Story, Share])[] = [
   [looked, oneIn(4, 65)],
   [relabelled, oneIn(16, 64, 4)],
   [(schedule, chance) => wrongClocks(schedule, scattered(chance + 63)), oneIn(8, 62)],
+  [failsByWrongClock, oneIn(16, 62, 1)],
 ]
 
 export function withLateChanges(schedule: Schedule): Schedule {

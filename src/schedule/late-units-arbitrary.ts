@@ -18,7 +18,7 @@ export const busiest = (machines: readonly string[], { steps }: Schedule): reado
   machines.slice(0, Math.ceil(new Set(startedBy(steps)).size / 2))
 
 /** When all else is over, and the units have run for a lease. */
-const whenAllIsOver = (schedule: Schedule): number =>
+export const whenAllIsOver = (schedule: Schedule): number =>
   Math.min(
     Math.floor(0.9 * schedule.tuning.stormMs),
     busyMs(schedule) + 2_000 * (schedule.tuning.fleet?.ttlSeconds ?? 0),

@@ -7,6 +7,7 @@ import { globalReplica, replica } from '../actions/units-arbitrary.ts'
 import { delayOf } from '../faults/slowed.ts'
 import { answersWithinMs } from '../machine/fleet.ts'
 import { firstFleetOf, hasUpdates, membersOf, type Topology } from '../machine/topology.ts'
+import type { Tuning } from '../machine/tuning.ts'
 import { hasHours } from '../machine/window.ts'
 import { below, numbersFrom, pickingBy, scattered } from './chance.ts'
 import type { Schedule, Step } from './schedule.ts'
@@ -36,7 +37,7 @@ export function asRollingReboot(schedule: Schedule): Schedule | undefined {
   const { bootMs, goodAfterMs, callTimeoutMs } = tuning
   const rebootMs = bootMs + goodAfterMs + callTimeoutMs
   // a boot is good in spite of a replica that is silent for longer
-  const slowMs = Math.min(rebootMs + next(rebootMs), Math.floor(0.8 * answersWithinMs(tuning)))
+  const slowMs = Math.min(rebootMs + next(rebootMs), Math.floor((0.8 * answersWithinMs(tuning)) / startsIn(tuning)))
   const slowly = next(3) === 0 ? 'to start' : 'to answer'
   // nor may one that is broken hold up all reboots
   const isBroken = (index: number): boolean => index === replicas - 1 && below(8, chance, 185) === 0
@@ -62,6 +63,12 @@ export function asRollingReboot(schedule: Schedule): Schedule | undefined {
     next(4) === 0 ? hardOfHearing(machines, rebootMs + slowMs) : troubleOn(way, slowMs, callTimeoutMs, next)
   return { ...schedule, steps: [...starts, ...asks, ...troubles] }
 }
+
+/**
+ * How many starts of a replica have to fit into the time for which a boot waits. A long fence kills it in a trouble that the session
+ * outlives, and whoever waits may never see that it began anew.
+ */
+const startsIn = ({ fleet }: Tuning): number => (fleet && 4 * fleet.fenceMs > 1_000 * fleet.ttlSeconds ? 4 : 1)
 
 /** Each machine that is back has to ask whether the replicas are. Some answers get through, or it would not get as far as asking that. */
 const hardOfHearing = (machines: readonly string[], forMs: number): readonly Step[] =>

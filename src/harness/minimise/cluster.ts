@@ -1,6 +1,7 @@
 // What minimising does about the cluster: one of a few plain ones, if that will do, or else its own with less in it.
 
 import { reboots } from '../../actions/ask-reboot.ts'
+import { oddTimesIn } from '../../machine/odd-times.ts'
 import { hasFleet, hasUpdates, type MachineSpec, membersOf, type Topology, updatersOf } from '../../machine/topology.ts'
 import { QUICK, QUICK_UPDATES, REALISTIC, REALISTIC_UPDATES, type Tuning } from '../../machine/tuning.ts'
 import { fleetTimes } from '../../schedule/fleet-arbitrary.ts'
@@ -205,6 +206,13 @@ export function plainTuning(search: Search): void {
       search.try({ ...best, tuning, steps: best.steps.map((step) => scaled(step, of(tuning) / of(best.tuning))) }),
     ),
   )
+}
+
+/** Each time that was drawn longer or shorter is that of the pace again, if the find can do without. */
+export function usualTimes(search: Search): void {
+  for (const { time, usual } of oddTimesIn(search.best.tuning)) {
+    search.try({ ...search.best, tuning: time.set(search.best.tuning, usual) })
+  }
 }
 
 /** A find may need its small pages and not its times, or the other way round. */

@@ -47,6 +47,17 @@ describe('minimise', () => {
     }
   })
 
+  test('of the times that were drawn longer or shorter only those stay that the find needs', () => {
+    const find = {
+      ...alone([{ when: { at: 0 }, do: 'ask-reboot', machine: 'm0' }]),
+      tuning: { ...QUICK, bootMs: 40, reconcileMs: 5_000 },
+    }
+    const smallest = (fails: (candidate: Schedule) => boolean) =>
+      minimise(find, fails, { keepTopology: false }).schedule.tuning
+    expect(smallest(({ tuning }) => tuning.reconcileMs === 5_000)).toEqual({ ...QUICK, reconcileMs: 5_000 })
+    expect(smallest(() => true)).toEqual(QUICK)
+  })
+
   test('of several ways to the same fault takes the simplest, whichever was drawn', () => {
     const steps: Step[] = [
       { when: { at: 0 }, do: 'ask-reboot', machine: 'm0' },

@@ -9,7 +9,15 @@
 
 import type { Event } from '../../history/event.ts'
 import { type Schedule, scheduleSchema } from '../../schedule/schedule.ts'
-import { dropMachines, otherPlaces, plainCluster, plainMachines, plainTuning, smallCluster } from './cluster.ts'
+import {
+  dropMachines,
+  otherPlaces,
+  plainCluster,
+  plainMachines,
+  plainTuning,
+  smallCluster,
+  usualTimes,
+} from './cluster.ts'
 import { detoursFrom } from './detours.ts'
 import { expectingAs, otherFiles, otherWayRound, plainFleet, plainUnits, unitsFirst, runningAnywhere } from './fleet.ts'
 import { dropCauses, dropIdle, onlyWaits } from './history.ts'
@@ -165,7 +173,7 @@ function stagesFor(keepTopology: boolean, keepFiles: boolean): readonly Stage[] 
     [
       dropIdle,
       // each of these takes few trials, and may take hours of polling out of all that follow
-      ...ofCluster(withoutWindows, plainFleet, plainChannels, plainTuning),
+      ...ofCluster(withoutWindows, plainFleet, plainChannels, plainTuning, usualTimes),
       dropChunks,
       (search) => search.trySeeds(),
       ...ofCluster(withoutPromotions, plainWindows, smallCluster),

@@ -2,6 +2,7 @@
 // this order says whether a proposal is one. Because it is total, finds from different seeds can meet in one schedule.
 
 import { parseGoDuration } from '../../locksmith/go-duration.ts'
+import { oddTimesIn } from '../../machine/odd-times.ts'
 import type { MachineSpec } from '../../machine/topology.ts'
 import { kinds, namedBy, placeOf } from '../../schedule/kinds.ts'
 import { type Schedule, type Step, placeOfTrigger, type When } from '../../schedule/schedule.ts'
@@ -33,6 +34,7 @@ const MEASURES: readonly ((schedule: Schedule) => number)[] = [
   ({ steps }) => steps.length,
   ({ topology }) => topology.machines.length,
   ({ tuning }) => (tuning.updates ? 1 : 0) + (tuning.fleet ? 1 : 0),
+  ({ tuning }) => oddTimesIn(tuning).length,
   ({ tuning }) => tuning.bootMs,
   ({ tuning }) => (tuning.fleet?.pageKeys === undefined ? 0 : 1),
   ({ topology }) => sum(topology.machines, ({ window, blackout }) => (window?.also || blackout ? 1 : 0)),
