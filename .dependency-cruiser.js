@@ -105,10 +105,17 @@ const rooms = [
     why: "a judge is a pure fold over a history, so that last month's can be judged again, and reads rules for itself",
   },
   {
+    room: 'hard-cases',
+    code: ['schedule', 'machine/(?:topology|tuning|odd-times)\\.ts'],
+    npm: [],
+    node: ['^src/hard-cases/files\\.ts$'],
+    why: 'its files come with the package, and change as little as its code',
+  },
+  {
     room: 'harness',
     code: [
       ...['runtime', 'history', 'store', 'updates', 'locksmith', 'fleet', 'machine', 'worlds/[^/]+\\.ts'],
-      ...['actions', 'faults', 'schedule', 'invariants'],
+      ...['actions', 'faults', 'schedule', 'hard-cases', 'invariants'],
     ],
     npm: ['fast-check', 'zod'],
     why: 'the harness is given a world and returns a result; which world and how it is shown are for the caller',

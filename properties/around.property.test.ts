@@ -67,10 +67,10 @@ describe('schedules around some that are given', () => {
     expect(new Set(schedules.map((each) => JSON.stringify(each))).size).toBeGreaterThan(0.8 * BATCH)
   })
 
-  test.each(['start-that-waits-through-a-drain', 'offer-noted-after-a-report'])(
+  test.each(['../hard-cases/start-that-waits-through-a-drain', 'once-broken/offer-noted-after-a-report'])(
     'can be stored, and keep the cluster and its times: %s',
     (name) => {
-      const given = parseSchedule(readFileSync(path(`once-broken/${name}.json`), 'utf8'))
+      const given = parseSchedule(readFileSync(path(`${name}.json`), 'utf8'))
       for (const schedule of look([given], reference, [1]).schedules) {
         expect(scheduleSchema.safeParse(schedule).error).toBeUndefined()
         expect(schedule).toMatchObject({ topology: given.topology, tuning: given.tuning })

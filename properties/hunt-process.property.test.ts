@@ -50,7 +50,7 @@ function misbehaving(typed: readonly string[], called: string, signal?: NodeJS.S
 describe('in a working directory that has been removed', () => {
   test.each([
     [
-      ['run', path('once-broken/soaks-after-refused-reboot.json')],
+      ['run', path('../hard-cases/soaks-after-refused-reboot.json')],
       /^seatrial: reports.*: cannot be written \(there is no such folder\)\n$/,
     ],
     [['hunt', '--runs', '1'], /^seatrial: the working directory is gone, expected one that is there\n$/],

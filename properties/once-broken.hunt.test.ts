@@ -205,7 +205,7 @@ test.each(Object.entries(found))('%s', (_, { topology, seeds, steps }) => {
   }
 })
 
-/** Finds as they were shrunk, which need their own cluster, times or seed. */
+/** Finds as they were shrunk, which need their own cluster, times or seed, and are not fit to be hard cases (hard-cases.hunt.test.ts). */
 const FILES = new URL('once-broken/', import.meta.url)
 
 test.each(readdirSync(FILES).map((name) => parseSchedule(readFileSync(new URL(name, FILES), 'utf8'))))(

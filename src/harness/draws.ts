@@ -2,6 +2,7 @@
 // and whoever works through some of the batches draws the schedules that one hunt alone would have drawn there.
 
 import fc from 'fast-check'
+import { HardCases } from '../hard-cases/hard-cases.ts'
 import type { Platform } from '../machine/platform.ts'
 import { hasFleet, hasUpdates } from '../machine/topology.ts'
 import { hasHours } from '../machine/window.ts'
@@ -9,6 +10,7 @@ import { RandomStream } from '../runtime/random.ts'
 import { scheduleArbitrary, type ScheduleOptions } from '../schedule/arbitrary.ts'
 import type { Schedule } from '../schedule/schedule.ts'
 import type { InstantWorld } from '../worlds/world.ts'
+import type { OwnPromises } from './judge.ts'
 import { FEW_MACHINES } from './minimise/cluster.ts'
 import { Rollouts } from './rollouts.ts'
 
@@ -18,10 +20,10 @@ export const BATCH = 64
 /** Of the schedules on a cluster with units of one's own, so many are rollouts during an outage. */
 const OUTAGE_ONE_IN = 8
 
-interface DrawOptions extends ScheduleOptions {
+interface DrawOptions extends ScheduleOptions, Pick<OwnPromises, 'invariants'> {
   /** What is to be tried: a lock daemon of one's own may know nothing of some policies. Absent: the reference. */
   readonly platform?: Platform
-  /** With one, rollouts on a cluster of one's own are among the schedules. Absent: all are drawn. */
+  /** With one, hard cases or rollouts on a cluster of one's own are among the schedules. Absent: all are drawn. */
   readonly world?: InstantWorld
 }
 
@@ -30,21 +32,22 @@ export class Batches {
   readonly #arbitrary: fc.Arbitrary<Schedule>
   readonly #seeds: RandomStream
   readonly #rollouts: Rollouts | undefined
+  readonly #hardCases: HardCases | undefined
   #next = 0
 
   constructor({ platform, world, ...options }: DrawOptions, seed: number) {
+    const asked = { ...options, turns: platform === undefined || platform.lockDaemon.keepsTurns === true }
     this.#rollouts = world && new Rollouts({ ...options, world })
-    this.#arbitrary = scheduleArbitrary({
-      ...options,
-      turns: platform === undefined || platform.lockDaemon.keepsTurns === true,
-    })
+    // promises of one's own are made for the clusters that are drawn, and a hard case may have a single machine
+    this.#hardCases = world && !options.invariants?.length ? new HardCases(asked, seed) : undefined
+    this.#arbitrary = scheduleArbitrary(asked)
     this.#seeds = new RandomStream(seed, 'schedules')
   }
 
   /** @param index from 0 */
   at(index: number): readonly Schedule[] {
     const sample = fc.sample(this.#arbitrary, { seed: this.#seedOf(index), numRuns: BATCH })
-    return sample.map((schedule, place) => this.#orRollout(schedule, index, place))
+    return sample.map((schedule, place) => this.#orOther(schedule, index, place))
   }
 
   /** The same schedules, each drawn when it is asked for: many hunts end with one of their first. */
@@ -52,8 +55,14 @@ export class Batches {
     const seed = this.#seedOf(index)
     for (let place = 0; place < BATCH; place++) {
       const sample = fc.sample(this.#arbitrary, { seed, path: `${place}`, numRuns: 1 })
-      yield* sample.map((schedule) => this.#orRollout(schedule, index, place))
+      yield* sample.map((schedule) => this.#orOther(schedule, index, place))
     }
+  }
+
+  /** The first batch has no hard cases: most bugs show in whatever is drawn, and no file has to be read for them. */
+  #orOther(schedule: Schedule, index: number, place: number): Schedule {
+    const hard = index === 0 ? undefined : this.#hardCases?.at((index - 1) * BATCH + place, schedule.seed)
+    return hard ?? this.#orRollout(schedule, index, place)
   }
 
   /** Plain ones take every second place at first: a short hunt on a cluster with many windows is to try faults too. */

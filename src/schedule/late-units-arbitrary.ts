@@ -97,7 +97,10 @@ export function backAsGivenUp(schedule: Schedule, chance: number): readonly Step
   ]
 }
 
-/** A machine that is failing: it loses power, comes back without having left, and a while later is gone for good. */
+/**
+ * A machine that is failing: it loses power, comes back without having left, and a while later is gone for good. Every second time some
+ * writes of the others are lost as they give it up, and nothing happens afterwards that would remind them.
+ */
 export function lostAfterAll(schedule: Schedule, chance: number): readonly Step[] {
   const { topology, tuning } = schedule
   const { callTimeoutMs, bootMs } = tuning
@@ -107,9 +110,17 @@ export function lostAfterAll(schedule: Schedule, chance: number): readonly Step[
   if (machine === undefined || spared.length < 2) return []
   const at = 2 * callTimeoutMs + below(2 * callTimeoutMs, chance, 93)
   const forMs = 1 + below(Math.ceil(callTimeoutMs / 4), chance, 94)
+  const goneAt = at + forMs + bootMs + below(4 * callTimeoutMs, chance, 95)
+  const ttlMs = 1_000 * (tuning.fleet?.ttlSeconds ?? 0)
+  const lost = {
+    when: { at: goneAt + Math.floor(1.6 * ttlMs) },
+    ...({ do: 'lose-answer', calls: 'writes', applied: false, oneIn: 2, forMs: Math.ceil(ttlMs / 2) } as const),
+  }
+  const others = below(2, chance, 196) === 0 ? firstFleetOf(topology).filter((id) => id !== machine) : []
   return [
     { when: { at }, do: 'power-cut', machine, forMs },
-    { when: { at: at + forMs + bootMs + below(4 * callTimeoutMs, chance, 95) }, do: 'power-cut', machine },
+    { when: { at: goneAt }, do: 'power-cut', machine },
+    ...others.slice(0, FEW_MACHINES).map((other) => ({ ...lost, machine: other })),
   ]
 }
 

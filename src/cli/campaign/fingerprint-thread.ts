@@ -26,8 +26,9 @@ async function look({ path, clusters }: ToLoad): Promise<Loaded> {
   const { loadPlatform, untriedOf } = await import('../platforms.ts')
   const { ownPromises } = await import('../own-promises.ts')
   const { logToStandardError } = await import('../terminal.ts')
+  const { hardCaseFiles } = await import('../../hard-cases/files.ts')
   logToStandardError()
-  const seatrial = taken()
+  const seatrial = [...taken(), ...hardCaseFiles()]
   const loaded = await loadPlatform(path)
   await ownPromises()
   return { seatrial, platform: taken(), name: loaded.platform.name, untried: await untriedOf(loaded, [clusters]) }
