@@ -20,6 +20,7 @@ describe('the reference implementation keeps every promise', () => {
     { pace: 'quick', updates: 'always', fleet: 'never', runs: 1_000, goals: updateGoals },
     { pace: 'quick', updates: 'never', fleet: 'always', runs: 1_000, goals: fleetGoals },
     { pace: 'realistic', updates: 'always', fleet: 'always', runs: 100, goals: [] },
+    { pace: 'mixed', updates: 'sometimes', fleet: 'sometimes', runs: 500, goals: [] }, // here alone times are drawn
   ] as const)(
     'in $runs drawn schedules at the $pace pace, with updates $updates and units $fleet, and they meet every goal',
     ({ pace, updates, fleet, runs, goals }) => {
