@@ -1,5 +1,6 @@
 import { describe, expect, test } from '@jest/globals'
 import fc from 'fast-check'
+import { MOST_ODD_TIMES, oddTimesIn } from '../machine/odd-times.ts'
 import { fleetOf, hasFleet } from '../machine/topology.ts'
 import { QUICK, QUICK_FLEET, REALISTIC, REALISTIC_FLEET } from '../machine/tuning.ts'
 import { cluster, scheduleArbitrary } from './arbitrary.ts'
@@ -42,7 +43,9 @@ describe('drawn schedules with fleet', () => {
         expect(fleetOf(topology)).toEqual(workers)
         for (const { fleet } of topology.machines) if (fleet) expect(['a', 'b']).toContain(fleet.metadata['zone'])
         expect(firstMade(steps)?.when).toEqual({ at: expect.any(Number) })
-        expect([QUICK_FLEET, REALISTIC_FLEET]).toContainEqual({ ...tuning.fleet, pageKeys: undefined })
+        const usual = oddTimesIn(tuning).reduce((times, odd) => odd.time.set(times, odd.usual), tuning)
+        expect(oddTimesIn(tuning).length).toBeLessThanOrEqual(MOST_ODD_TIMES)
+        expect([QUICK_FLEET, REALISTIC_FLEET]).toContainEqual({ ...usual.fleet, pageKeys: undefined })
       }),
     )
   })
