@@ -17,7 +17,8 @@ function installedFiles(): ReadonlyMap<string, string> {
   return new Map(paths.map((path) => [path.slice(folder.length + 1), readFileSync(path, 'utf8')]))
 }
 
-const hunt = () => project.run('npx', 'seatrial', 'hunt', '--seed', '1', '--runs', '20', '--seconds', '200')
+/** For long enough to read the hard cases, which begin with the second batch. */
+const hunt = () => project.run('npx', 'seatrial', 'hunt', '--seed', '1', '--runs', '66', '--seconds', '200')
 
 /** Runs the tests of the project with the jest of this checkout. */
 const jest = () => project.run('node', '--experimental-vm-modules', join(root, 'node_modules/jest/bin/jest.js'))
@@ -41,7 +42,7 @@ describe('installed from the tarball', () => {
   })
 
   test('its command hunts', async () => {
-    expect(await hunt()).toMatch(/^held +20 schedules.*\nplatform reference$/m)
+    expect(await hunt()).toMatch(/^held +66 schedules.*\nplatform reference$/m)
   })
 
   test('what only a campaign needs is not installed, and it says how to get it', async () => {
@@ -145,7 +146,7 @@ describe('installed from a git URL', () => {
   })
 
   test('its command hunts', async () => {
-    expect(await hunt()).toMatch(/^held +20 schedules/m)
+    expect(await hunt()).toMatch(/^held +66 schedules/m)
   })
 })
 
