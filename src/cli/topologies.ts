@@ -15,7 +15,7 @@ import { isAtBeginning, type Limits, limitsIn, policiesIn, setsOneOf } from '../
 import { pacedFor } from '../schedule/own-times.ts'
 import type { Step } from '../schedule/schedule.ts'
 import { slipsOfSteps } from '../schedule/slips.ts'
-import { unitsBrought } from '../schedule/with-units.ts'
+import { unitsBrought, unitsNamedIn } from '../schedule/with-units.ts'
 import { misspeltApps, passedOverIn } from './doubts.ts'
 import { downAtOnce } from './down-at-once.ts'
 import { UsageError } from './exit.ts'
@@ -81,7 +81,7 @@ export function settingsAmong(steps: readonly Pick<Step, 'do'>[]): string | unde
 
 /** What a file has to run on its machines, as `2 units and the apps`. Undefined: nothing. */
 export function workloadOf({ apps = {} }: OwnCluster, steps: readonly Step[]): string | undefined {
-  const units = new Set(steps.flatMap((step) => ('unit' in step ? [step.unit] : [])))
+  const units = unitsNamedIn({ steps })
   const parts = [
     ...(units.size === 0 ? [] : [count(units.size, 'unit')]),
     ...(Object.keys(apps).length === 0 ? [] : ['the apps']),

@@ -1,4 +1,4 @@
-// Schedules that once went wrong, in the reference or in a judge. Most took hours of drawing, since three or four things have to meet in
+// Schedules that once went wrong, in the reference or in a judge. Many are seldom drawn, since three or four things have to meet in
 // them, and each takes milliseconds to play. Another program has the same traps, and so has the next version of this one: a hunt plays
 // them between what it draws, as a fuzzer does its corpus.
 
@@ -9,6 +9,7 @@ import type { DrawnFleet, DrawnUpdates, Pace, ScheduleOptions } from '../schedul
 import { scattered } from '../schedule/chance.ts'
 import { excusing } from '../schedule/fleet-arbitrary.ts'
 import type { Schedule } from '../schedule/schedule.ts'
+import { unitsNamedIn } from '../schedule/with-units.ts'
 import { allHardCases } from './files.ts'
 
 /** One of so many schedules is a hard case, until each has been played as it was found. */
@@ -46,7 +47,7 @@ export class HardCases {
 
 /** What its file says of it was about another program. Its units need not run, like all that are drawn. */
 export function asDrawn({ name: _, about: __, expect: ___, ...schedule }: Schedule): Schedule {
-  return excusing(schedule, new Set(schedule.steps.flatMap((step) => ('unit' in step ? step.unit : []))))
+  return excusing(schedule, unitsNamedIn(schedule))
 }
 
 const isOnesOwn = ({ topology, tuning, units, maxSteps }: ScheduleOptions): boolean =>

@@ -1,17 +1,18 @@
 // Draws schedules that are valid, dense and mean: most steps wait for an instant that matters (a lock just granted, a boot
 // about to be good, the store without a leader) and act right then.
-// Here: the clusters and their times. The steps are drawn in steps-arbitrary.ts and barrage-arbitrary.ts.
+// Here: what a schedule is put together from. Machines are drawn in clusters-arbitrary.ts, steps in steps-arbitrary.ts and barrage-arbitrary.ts.
 
 import fc from 'fast-check'
 import { SAMPLE_UNITS, type Units } from '../actions/unit-pool.ts'
 import type { Setting } from '../machine/setting.ts'
-import { hasFleet, hasUpdates, type MachineSpec, type Topology } from '../machine/topology.ts'
+import { hasFleet, hasUpdates, type Topology } from '../machine/topology.ts'
 import { QUICK, QUICK_UPDATES, REALISTIC, REALISTIC_UPDATES, type Tuning } from '../machine/tuning.ts'
 import { hasHours } from '../machine/window.ts'
 import { withAwaited } from './awaited-arbitrary.ts'
 import { barrageArbitrary } from './barrage-arbitrary.ts'
 import { policed } from './calendar-arbitrary.ts'
 import { withChannels } from './channels-arbitrary.ts'
+import { TOPOLOGIES, WITH_LONER } from './clusters-arbitrary.ts'
 import { withDisabledEngines } from './disabled-engine-arbitrary.ts'
 import { withFleet, withFleetTimesIfNeeded, withHabits, withNeededLoaded, withoutDuty } from './fleet-arbitrary.ts'
 import { withWorkGoingDown } from './going-down-arbitrary.ts'
@@ -36,6 +37,8 @@ import { apartInTurns } from './turns-arbitrary.ts'
 import { withinFleetLock } from './within-fleetlock.ts'
 import { withOtherTimes } from './other-times-arbitrary.ts'
 import { asOtherKinds } from './other-kinds-arbitrary.ts'
+
+export { cluster } from './clusters-arbitrary.ts'
 
 /** Which times to draw: those of production, short ones that suit containers too, or now the ones and now the others. */
 export type Pace = 'realistic' | 'quick' | 'mixed'
@@ -237,65 +240,3 @@ const withTries = (tunings: fc.Arbitrary<Tuning>): fc.Arbitrary<Tuning> =>
     const moreMs = MACHINES_IN_TURN * (bootTries - 1) * (bootMs + updates.healthWithinMs)
     return { ...tuning, settleMs: settleMs + moreMs, updates: { ...updates, bootTries } }
   })
-
-/** Clusters whose policy is sound: three members or more share one lock, and every other group has its own. */
-const TOPOLOGIES: readonly fc.WeightedArbitrary<Topology>[] = [
-  { weight: 20, arbitrary: fc.constant(cluster({ both: 3 })) },
-  { weight: 6, arbitrary: fc.constant(cluster({ both: 5 })) },
-  { weight: 12, arbitrary: apart([1, 3], 2, 4) },
-  { weight: 1, arbitrary: apart([3, 5], 6, 8) }, // seldom: one costs as much as many small ones
-  {
-    weight: 7,
-    arbitrary: fc.constantFrom(cluster({ both: 3 }), cluster({ members: 1, workers: 3 })).map(withFleetLock),
-  },
-]
-
-/** Beside them a machine that asks nobody, which is sound where it runs no units and has a group to itself. */
-const WITH_LONER: fc.WeightedArbitrary<Topology> = {
-  weight: 3,
-  // without a member of its own, a machine's best effort is to ask nobody
-  arbitrary: fc.constantFrom('reboot' as const, 'best-effort' as const).map((strategy) => ({
-    machines: [...cluster({ both: 3 }).machines, { id: 'm3', roles: ['worker'], group: 'alone', strategy }],
-  })),
-}
-
-/** Every machine asks a FleetLock server, as on Fedora CoreOS. That knows no group without a name. */
-function withFleetLock({ machines }: Topology): Topology {
-  return { machines: machines.map((machine) => ({ ...machine, group: machine.group || 'all', strategy: 'fleetlock' })) }
-}
-
-function apart(members: readonly number[], fewest: number, most: number): fc.Arbitrary<Topology> {
-  return fc
-    .record({ members: fc.constantFrom(...members), workers: fc.integer({ min: fewest, max: most }) })
-    .map(cluster)
-}
-
-/** Machines m0, m1, …: both roles in the default group; else members in group `etcd` and workers in group `app`. */
-export function cluster({
-  both = 0,
-  members = 0,
-  workers = 0,
-}: {
-  both?: number
-  members?: number
-  workers?: number
-}): Topology {
-  const specs: Omit<MachineSpec, 'id'>[] = [
-    ...Array.from({ length: both }, () => ({
-      roles: ['etcd', 'worker'] as const,
-      group: '',
-      strategy: 'etcd-lock' as const,
-    })),
-    ...Array.from({ length: members }, () => ({
-      roles: ['etcd'] as const,
-      group: 'etcd',
-      strategy: 'etcd-lock' as const,
-    })),
-    ...Array.from({ length: workers }, () => ({
-      roles: ['worker'] as const,
-      group: 'app',
-      strategy: 'etcd-lock' as const,
-    })),
-  ]
-  return { machines: specs.map((spec, index) => ({ id: `m${index}`, ...spec })) }
-}

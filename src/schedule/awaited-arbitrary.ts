@@ -10,6 +10,7 @@ import { below, numbersFrom, pickingBy, scattered } from './chance.ts'
 import type { Operation, Schedule, Step } from './schedule.ts'
 import { RESTART_MS } from './ways.ts'
 import { busyMs } from './workload-arbitrary.ts'
+import { unitsNamedIn } from './with-units.ts'
 
 /** Of so many schedules with units of ours, one has a start that waits, and one a stop. */
 const ONE_IN = 12
@@ -79,12 +80,12 @@ interface Pair {
 
 type Numbers = ReturnType<typeof numbersFrom>
 
-function pairIn({ topology, steps }: Schedule, next: Numbers): Pair | undefined {
+function pairIn(schedule: Schedule, next: Numbers): Pair | undefined {
   const pick = pickingBy(next)
-  const fleet = firstFleetOf(topology)
+  const fleet = firstFleetOf(schedule.topology)
   const machine = pick(fleet)
   if (machine === undefined) return undefined
-  const named = new Set(steps.flatMap((step) => ('unit' in step ? step.unit : [])))
+  const named = unitsNamedIn(schedule)
   const [needed, other] = pick(pairsAmong(everyUnit(fleet).filter(({ name }) => !named.has(name)))) ?? []
   return needed && other && { machine, needed, other }
 }

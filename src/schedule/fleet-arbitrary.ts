@@ -10,7 +10,7 @@ import { fleetOf, hasFleet, type MachineSpec, type Topology } from '../machine/t
 import { QUICK, QUICK_FLEET, REALISTIC_FLEET, type Tuning } from '../machine/tuning.ts'
 import { below, scattered } from './chance.ts'
 import type { Schedule, Step } from './schedule.ts'
-import { unitsOf } from './with-units.ts'
+import { unitsOf, unitsNamedIn } from './with-units.ts'
 
 const MOST_UNITS = 4
 
@@ -91,8 +91,7 @@ export function withNeededLoaded(schedule: Schedule): Schedule {
 /** The schedule, which says of the units that were drawn for it that they need not run. */
 export function withoutDuty(schedule: Schedule): Schedule {
   const drawn = drawnNames(schedule.topology)
-  const named = new Set(schedule.steps.flatMap((step) => ('unit' in step && drawn.has(step.unit) ? [step.unit] : [])))
-  return excusing(schedule, named)
+  return excusing(schedule, new Set([...unitsNamedIn(schedule)].filter((unit) => drawn.has(unit))))
 }
 
 export const excusing = (schedule: Schedule, units: ReadonlySet<string>): Schedule =>

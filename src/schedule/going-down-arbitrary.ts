@@ -8,6 +8,7 @@ import { firstFleetOf, machineOf, membersOf } from '../machine/topology.ts'
 import { numbersFrom } from './chance.ts'
 import { busiest, whenAllIsOver } from './late-units-arbitrary.ts'
 import type { Operation, Schedule, Step } from './schedule.ts'
+import { unitsNamedIn } from './with-units.ts'
 
 /** So long an order, or a write to the store or the disk, is on its way. */
 const ON_ITS_WAY_MS = 15
@@ -48,7 +49,7 @@ export function withWorkGoingDown(schedule: Schedule): Schedule {
   const [machine] = firstFleetOf(topology)
   if (below(WORK_ONE_IN) !== 0 || machine === undefined || !reboots(topology).includes(machine)) return schedule
   const { name: unit, text: file } = pinnedTo(machine)
-  if (steps.some((step) => 'unit' in step && step.unit === unit)) return schedule
+  if (unitsNamedIn(schedule).has(unit)) return schedule
   const at = Math.max(0, whenAllIsOver(schedule) - tuning.callTimeoutMs)
   const more: readonly Step[] = [
     { when: { at }, do: 'start-unit', machine, unit, file },

@@ -104,7 +104,7 @@ export function rebootedWhileHeldUp({ topology, tuning }: Schedule, chance: numb
   const laterMs = below(halfMs)
   // Its daemon pauses before it goes on. A server gives a request up, and the machine relies on that: one only outlasts the next order.
   const [leastMs, moreMs] = lockCallsOf(spec) === 'writes' ? [lockBackoffMs, halfMs] : [laterMs, halfMs - laterMs]
-  const turns = spec.strategy === 'fleetlock' && spec.channel !== undefined && below(2) === 0
+  const leavesServer = spec.strategy === 'fleetlock' && spec.channel !== undefined && below(2) === 0
   const back = (plusMs: number) => ({ on: 'boot.good' as const, machine, plusMs })
   return [
     { when: { at: 0 }, do: 'ask-reboot', machine },
@@ -113,10 +113,10 @@ export function rebootedWhileHeldUp({ topology, tuning }: Schedule, chance: numb
       ...{ do: 'lose-answer', machine, calls: lockCallsOf(spec), applied: true },
       ...{ lateMs: 1 + leastMs + below(moreMs), count: 1, forMs: 2 * goodAfterMs },
     },
-    ...(turns ? [{ when: back(laterMs), do: 'configure', machine, strategy: 'etcd-lock' } as const] : []),
+    ...(leavesServer ? [{ when: back(laterMs), do: 'configure', machine, strategy: 'etcd-lock' } as const] : []),
     {
-      when: back(laterMs + (turns ? RESTART_MS : 0)),
-      do: turns || below(2) === 0 ? 'ask-reboot' : 'operator-reboot',
+      when: back(laterMs + (leavesServer ? RESTART_MS : 0)),
+      do: leavesServer || below(2) === 0 ? 'ask-reboot' : 'operator-reboot',
       machine,
     },
     ...(other ? [{ when: back(laterMs + below(callTimeoutMs)), do: 'ask-reboot' as const, machine: other.id }] : []),

@@ -1,6 +1,7 @@
 // Late changes (late-changes-arbitrary.ts) to schedules in which units run.
 
 import { reboots } from '../actions/ask-reboot.ts'
+import type { LoseAnswer } from '../faults/lose-answer.ts'
 import { delayOf } from '../faults/slowed.ts'
 import { firstFleetOf, membersOf } from '../machine/topology.ts'
 import { below, inTurn, oneOf } from './chance.ts'
@@ -86,16 +87,21 @@ export function backAsGivenUp(schedule: Schedule, chance: number): readonly Step
   const ttlMs = 1_000 * fleet.ttlSeconds
   const at = 2 * callTimeoutMs + below(4 * callTimeoutMs, chance, 74)
   const forMs = Math.floor(1.7 * ttlMs) + below(Math.ceil(0.4 * ttlMs), chance, 75)
-  const late = {
-    when: { at: at + Math.floor(1.6 * ttlMs) },
-    ...({ do: 'lose-answer', calls: 'writes', applied: true, oneIn: 2 } as const),
-    ...{ lateMs: callTimeoutMs + below(3 * callTimeoutMs, chance, 76), forMs: Math.ceil(ttlMs / 2) },
-  }
-  return [
-    { when: { at }, do: 'cut', machine, direction: 'both', forMs },
-    ...others.slice(0, FEW_MACHINES).map((other) => ({ ...late, machine: other })),
-  ]
+  const late = { applied: true, lateMs: callTimeoutMs + below(3 * callTimeoutMs, chance, 76) }
+  return [{ when: { at }, do: 'cut', machine, direction: 'both', forMs }, ...asTheyGiveUp(others, at, ttlMs, late)]
 }
+
+/** What becomes of every second write of these machines, about when they give up one that has been silent since then. */
+const asTheyGiveUp = (
+  machines: readonly string[],
+  silentAt: number,
+  ttlMs: number,
+  fate: Pick<LoseAnswer, 'applied' | 'lateMs'>,
+): readonly Step[] =>
+  machines.slice(0, FEW_MACHINES).map((machine) => ({
+    when: { at: silentAt + Math.floor(1.6 * ttlMs) },
+    ...{ do: 'lose-answer', machine, calls: 'writes', ...fate, oneIn: 2, forMs: Math.ceil(ttlMs / 2) },
+  }))
 
 /**
  * A machine that is failing: it loses power, comes back without having left, and a while later is gone for good. Every second time some
@@ -112,15 +118,11 @@ export function lostAfterAll(schedule: Schedule, chance: number): readonly Step[
   const forMs = 1 + below(Math.ceil(callTimeoutMs / 4), chance, 94)
   const goneAt = at + forMs + bootMs + below(4 * callTimeoutMs, chance, 95)
   const ttlMs = 1_000 * (tuning.fleet?.ttlSeconds ?? 0)
-  const lost = {
-    when: { at: goneAt + Math.floor(1.6 * ttlMs) },
-    ...({ do: 'lose-answer', calls: 'writes', applied: false, oneIn: 2, forMs: Math.ceil(ttlMs / 2) } as const),
-  }
   const others = below(2, chance, 196) === 0 ? firstFleetOf(topology).filter((id) => id !== machine) : []
   return [
     { when: { at }, do: 'power-cut', machine, forMs },
     { when: { at: goneAt }, do: 'power-cut', machine },
-    ...others.slice(0, FEW_MACHINES).map((other) => ({ ...lost, machine: other })),
+    ...asTheyGiveUp(others, goneAt, ttlMs, { applied: false }),
   ]
 }
 

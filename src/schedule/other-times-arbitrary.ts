@@ -3,9 +3,10 @@
 // same-id-arbitrary.ts it follows from the schedule's own seed.
 
 import { MOST_ODD_TIMES, TIMES } from '../machine/odd-times.ts'
-import { refusedByEtcd, type Tuning } from '../machine/tuning.ts'
+import { refusedByEtcd } from '../machine/tuning.ts'
 import { numbersFrom, pickingBy } from './chance.ts'
 import type { Schedule } from './schedule.ts'
+import { settingProblems } from './setting-schema.ts'
 
 /** One in so many schedules. */
 const EACH = 4
@@ -22,7 +23,7 @@ export function withOtherTimes(schedule: Schedule): Schedule {
   for (const time of new Set(Array.from({ length: MOST_ODD_TIMES }, () => pick(times)))) {
     const factor = pick(FACTORS) ?? 1
     const other = time?.set(tuning, Math.ceil(factor * (time.in(tuning) ?? 0)))
-    if (other === undefined || !isSensible(other)) continue
+    if (other === undefined || !isSensible({ ...schedule, tuning: other })) continue
     tuning = other
     slowest = Math.max(slowest, factor)
   }
@@ -30,8 +31,8 @@ export function withOtherTimes(schedule: Schedule): Schedule {
   return { ...schedule, tuning: { ...tuning, settleMs: slowest * tuning.settleMs } }
 }
 
-function isSensible(tuning: Tuning): boolean {
-  const { lockBackoffMs, lockBackoffMaxMs, fleet } = tuning
-  if (refusedByEtcd(tuning) !== undefined || lockBackoffMs > lockBackoffMaxMs) return false
-  return fleet === undefined || fleet.fenceMs < 1_000 * fleet.ttlSeconds
+function isSensible(schedule: Schedule): boolean {
+  const { tuning } = schedule
+  if (refusedByEtcd(tuning) !== undefined || tuning.lockBackoffMs > tuning.lockBackoffMaxMs) return false
+  return settingProblems(schedule).length === 0
 }

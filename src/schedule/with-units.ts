@@ -25,7 +25,7 @@ export function withUnits(
     const file = 'file' in step && step.file !== undefined ? textOf(step.unit) : undefined
     return file === undefined ? step : ({ ...step, file } as Step) // only steps with a file get one
   })
-  const named = new Set(steps.flatMap((step) => ('unit' in step ? [step.unit] : [])))
+  const named = unitsNamedIn({ steps })
   const brought = new Set(steps.flatMap((step) => ('file' in step && step.file !== undefined ? [step.unit] : [])))
   const instancesAmong = (template: string): readonly string[] =>
     files.flatMap(({ name }) => (name !== template && templateOf(name) === template ? [name] : []))
@@ -78,3 +78,6 @@ export function unitsBrought(schedule: Schedule): {
   const needNotRun = unitFiles.map(({ name }) => name).filter((name) => !mustRun.has(name))
   return { ...(unitFiles.length > 0 && { unitFiles }), ...(needNotRun.length > 0 && { needNotRun }) }
 }
+
+export const unitsNamedIn = ({ steps }: Pick<Schedule, 'steps'>): ReadonlySet<string> =>
+  new Set(steps.flatMap((step) => ('unit' in step ? step.unit : [])))

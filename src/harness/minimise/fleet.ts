@@ -4,6 +4,7 @@
 import { hasFleet, type MachineSpec } from '../../machine/topology.ts'
 import { notApplicable, simplerSteps } from '../../schedule/kinds.ts'
 import type { Schedule, Step } from '../../schedule/schedule.ts'
+import { unitsNamedIn } from '../../schedule/with-units.ts'
 import { onPlainClusters } from './cluster.ts'
 import {
   CHANGED_FILE,
@@ -133,8 +134,7 @@ export function otherWayRound(search: Search): void {
   others.some((each) => withPlainNames({ ...best, steps: each }).some((candidate) => search.try(candidate)))
 }
 
-const unitsIn = ({ steps }: Schedule): readonly string[] =>
-  [...new Set(steps.flatMap((step) => ('unit' in step ? step.unit : [])))].toSorted()
+const unitsIn = (schedule: Schedule): readonly string[] => [...unitsNamedIn(schedule)].toSorted()
 
 /** Gives a schedule that is made from this one what it expects. Where none of its units has to run, none that takes their place has. */
 export function expectingAs(first: Schedule): (schedule: Schedule) => Schedule {
