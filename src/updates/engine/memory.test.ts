@@ -41,6 +41,14 @@ describe("the engine's memory", () => {
     })
   })
 
+  test('is no longer behind once a change that the disk refused is taken back', () => {
+    const { value: memory } = onDisk(EngineMemory.open(), [null])
+    onDisk(memory.change({ failed: [] }), [ok(undefined)])
+    onDisk(memory.change({ failed: ['2.0.0'] }), [fail('disk full')])
+    expect(onDisk(memory.change({ failed: [] }), [])).toEqual({ value: true, requests: [] })
+    expect(memory.isBehind).toBe(false)
+  })
+
   test.each(['', '{"installed":', '[]'])('begins afresh with a damaged file: %s', (text) =>
     expect(onDisk(EngineMemory.open(), [text]).value.prefs).toEqual(NO_PREFS),
   )

@@ -47,11 +47,9 @@ export class EngineMemory {
   *change(fields: Partial<EnginePrefs>): Program<boolean> {
     this.#prefs = { ...this.#prefs, ...fields }
     const text = encodePrefs(this.#prefs)
-    if (text === this.#written) return true
-    const { kind } = yield* writeFileOrFail('engine', text)
-    if (kind === 'ok') this.#written = text
-    this.#isBehind = kind !== 'ok'
-    return kind === 'ok'
+    if (text !== this.#written && (yield* writeFileOrFail('engine', text)).kind === 'ok') this.#written = text
+    this.#isBehind = text !== this.#written
+    return !this.#isBehind
   }
 
   /** Writes what the disk did not take before: the lock daemon and the next engine go by the file. */
