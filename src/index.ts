@@ -20,7 +20,7 @@ export { matchesGlob } from './fleet/x-fleet/glob.ts'
 export { type OwnPromises, violatedBy } from './harness/judge.ts'
 export type { HuntOutcome } from './harness/hunt.ts'
 export type { HuntTally } from './harness/hunt-tally.ts'
-export { minimise, type Minimised, type MinimiseOptions } from './harness/minimise/minimise.ts'
+export { type FindSoFar, minimise, type Minimised, type MinimiseOptions } from './harness/minimise/minimise.ts'
 export {
   awaitEvent,
   cut,

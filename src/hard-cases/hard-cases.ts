@@ -37,13 +37,19 @@ export class HardCases {
    */
   at(place: number, seed: number): Schedule | undefined {
     if (place % AT_FIRST_ONE_IN !== 0 || isOnesOwn(this.#options)) return undefined
-    const cases = (this.#fitting ??= allHardCases().filter((each) => fits(each, this.#options)))
+    const cases = (this.#fitting ??= fittingHardCases(this.#options))
     const isAgain = place >= AT_FIRST_ONE_IN * cases.length
     const turn = place / (isAgain ? LATER_ONE_IN : AT_FIRST_ONE_IN)
     const found = Number.isInteger(turn) ? cases[(this.#first + turn) % cases.length] : undefined
-    return found && asDrawn(isAgain ? { ...found, seed } : found)
+    return found && isAgain ? { ...found, seed } : found
   }
 }
+
+/** Those that a hunt with these options may play, as it plays them. */
+export const fittingHardCases = (options: ScheduleOptions): readonly Schedule[] =>
+  allHardCases()
+    .filter((each) => fits(each, options))
+    .map(asDrawn)
 
 /** What its file says of it was about another program. Its units need not run, like all that are drawn. */
 export function asDrawn({ name: _, about: __, expect: ___, ...schedule }: Schedule): Schedule {

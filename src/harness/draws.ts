@@ -11,7 +11,6 @@ import { scheduleArbitrary, type ScheduleOptions } from '../schedule/arbitrary.t
 import type { Schedule } from '../schedule/schedule.ts'
 import type { InstantWorld } from '../worlds/world.ts'
 import type { OwnPromises } from './judge.ts'
-import { FEW_MACHINES } from './minimise/cluster.ts'
 import { Rollouts } from './rollouts.ts'
 
 /** So many schedules in each. */
@@ -93,21 +92,4 @@ function withPlainestFirst(batch: readonly Schedule[]): readonly Schedule[] {
     [hasFleet(topology), hasUpdates(topology), topology.machines.some(hasHours)].filter(Boolean).length
   const first = batch.toSorted((a, b) => extras(a) - extras(b) || a.steps.length - b.steps.length).slice(0, 1)
   return [...first, ...batch.filter((schedule) => !first.includes(schedule))]
-}
-
-/** What so many do not show is a rare bug. With units or updates a trial takes longer. */
-const mostFixed = ({ tuning }: Schedule): number => (tuning.fleet || tuning.updates ? 64 : 256)
-
-/**
- * The schedules of a short hunt on small clusters, whose seed never changes: all finds of a bug have its first find in common.
- * They have units or updates only if this one has.
- */
-export function* fixedDraws(like: Schedule, platform: Platform): Generator<Schedule, void, void> {
-  const [updates, fleet] = [like.tuning.updates ? 'always' : 'never', like.tuning.fleet ? 'always' : 'never'] as const
-  let left = mostFixed(like)
-  for (const schedule of drawn({ platform, pace: 'quick', updates, fleet }, 0)) {
-    if (schedule.topology.machines.length > FEW_MACHINES) continue
-    yield { ...schedule, seed: 0 }
-    if (--left === 0) return
-  }
 }

@@ -17,7 +17,7 @@ const twoWays: Invariant = {
   judge({ events }) {
     const reboots = events.filter(({ kind }) => kind === 'reboot.started')
     const limits = events.filter((event) => event.kind === 'step.applied' && /\b9\b/.test(event.does))
-    const three = [reboots, limits].find((some) => some.length >= 3)
+    const three = [limits, reboots].find((some) => some.length >= 3)
     return three ? violated({ says: 'It did.', at: 0, events: three.map(({ id }) => id) }) : held(1)
   },
 }
@@ -35,4 +35,10 @@ function shrunk(machines: number, operations: readonly Operation[]): Schedule {
 test('a rare bug is not exchanged for a common one that breaks the same promise in another way', () => {
   const limit: Operation = { do: 'set-max', group: 'app', max: 9 }
   expect(shrunk(1, [limit, limit, limit]).steps).toMatchObject([{ max: 9 }, { max: 9 }, { max: 9 }])
+})
+
+test('a find that shows its bug in another way once it is smaller ends where finds of that way do', () => {
+  const limit: Operation = { do: 'set-max', group: 'app', max: 9 }
+  const reboots = ['m1', 'm2', 'm3'].map((machine): Operation => ({ do: 'ask-reboot', machine }))
+  expect(shrunk(3, [...reboots, limit, limit, limit])).toEqual(shrunk(3, reboots))
 })

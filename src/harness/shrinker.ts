@@ -12,12 +12,12 @@ import type { ScheduleOptions } from '../schedule/arbitrary.ts'
 import { keepsLimits, setsOneOf } from '../schedule/own-policy.ts'
 import type { Schedule } from '../schedule/schedule.ts'
 import type { InstantWorld } from '../worlds/world.ts'
-import { fixedDraws } from './draws.ts'
+import { commonBeginnings } from './common-beginnings.ts'
 import { broughtFile } from './expected.ts'
 import { Flood, mostEventsOf, recordAtMost } from './flood.ts'
 import { isBroken, judge, type OwnPromises, violatedBy } from './judge.ts'
 import { bringsUnit } from './minimise/fleet.ts'
-import { minimise, type Minimised, type MinimiseOptions } from './minimise/minimise.ts'
+import { type FindSoFar, minimise, type Minimised, type MinimiseOptions } from './minimise/minimise.ts'
 import { runTrialNow, standsStill, type Tried } from './trial.ts'
 
 export interface ShrinkerOptions extends OwnPromises, Pick<ScheduleOptions, 'limits' | 'without'> {
@@ -27,6 +27,8 @@ export interface ShrinkerOptions extends OwnPromises, Pick<ScheduleOptions, 'lim
   readonly clock: () => number
   /** Asked after each trial: true ends the hunt with what it has. */
   readonly stop?: () => boolean
+  /** True: `stop` is a person's Ctrl-C. Absent: it may be a deadline, by which a find is to be as small as it gets. */
+  readonly stopsByHand?: boolean
   /** Whether a find need not be made any smaller. Absent: it is made as small as it gets. */
   readonly isSmallEnough?: (schedule: Schedule) => boolean
   /** Told of each schedule before it is tried, also those by which a find is shrunk. */
@@ -66,7 +68,7 @@ export class Shrinker {
 
   /** The smallest schedule that breaks the same promise. */
   shrink(kept: Pick<MinimiseOptions, 'keepTopology' | 'anyDay' | 'keepFiles'>): Minimised {
-    const { isSmallEnough = () => false, limits } = this.#options
+    const { isSmallEnough, limits } = this.#options
     const fails = (candidate: Schedule): boolean => {
       if (!keepsLimits(candidate, limits) || !this.#fails(candidate)) return false
       this.#fingerprints.add(this.#fingerprint())
@@ -78,19 +80,24 @@ export class Shrinker {
       leastMembers: this.#invariant === etcdQuorum.id ? 3 : 1,
       history: () => this.#failed.recording.events,
       brokeAt: () => this.#brokeAt(),
-      firstFind: (smallest) => this.#firstFind(smallest),
-      stop: (smallest) => isSmallEnough(smallest) || this.#isOver(),
+      firstFind: (smallest, find) => this.#firstFind(smallest, find),
+      commonFirst: !this.#mayEndEarly(),
+      stop: (smallest) => isSmallEnough?.(smallest) === true || this.#isOver(),
       isHalfSpent: () => this.#events > MOST_EVENTS / 2,
     })
     return { schedule, runs: runs + this.#draws }
   }
 
   /** The promise alone would not do here: a common bug would take the place of every rare one that breaks the same. */
-  #firstFind(smallest: Schedule): Schedule | undefined {
-    for (const other of fixedDraws(smallest, this.#options.platform)) {
-      if (this.#isOver()) break
+  #firstFind(like: Schedule, find: FindSoFar): Schedule | undefined {
+    for (const other of commonBeginnings(like, this.#options.platform)) {
+      if (find.isSpent()) break
       this.#draws++
-      if (this.#fails(other) && this.#fingerprints.has(this.#fingerprint())) return other
+      if (!this.#fails(other)) continue
+      const [run, fingerprint] = [this.#failed, this.#fingerprint()]
+      if (!this.#fingerprints.has(fingerprint)) find.shrink()
+      this.#failed = run
+      if (this.#fingerprints.has(fingerprint)) return other
     }
     return undefined
   }
@@ -122,6 +129,11 @@ export class Shrinker {
   #brokeAt(): number {
     const broken = this.#failed.judgement.invariants.find(({ id }) => id === this.#invariant)
     return broken?.nature === 'safety' && broken.verdict.kind === 'violated' ? broken.verdict.violation.at : Infinity
+  }
+
+  #mayEndEarly(): boolean {
+    const { stop, stopsByHand = false, isSmallEnough } = this.#options
+    return (stop !== undefined && !stopsByHand) || isSmallEnough !== undefined || standsStill(this.#find)
   }
 
   #isOver(): boolean {

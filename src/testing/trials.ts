@@ -67,7 +67,7 @@ const OF_TRIAL: Readonly<Record<keyof TrialOptions, true>> = { ...OF_JUDGE, sign
 const OF_HUNT: Readonly<Record<keyof HuntOptions, true>> = {
   ...{ world: true, platform: true, seed: true, maxRuns: true, maxMs: true, clock: true, invariant: true, ...OF_JUDGE },
   ...{ ...SCHEDULE_OPTIONS, ...OF_KINDS, around: true, plainFirst: true, stop: true },
-  ...{ isSmallEnough: true, onTrial: true, onTried: true, onEventful: true },
+  ...{ stopsByHand: true, isSmallEnough: true, onTrial: true, onTried: true, onEventful: true },
 }
 
 const HUNT_TYPES = fields({

@@ -136,6 +136,7 @@ async function work({ job, cells }: ThreadData): Promise<void> {
     clock,
     onEventful: (tried) => tell({ kind: 'eventful', run, tried }),
     stop: () => shared.stopped,
+    stopsByHand: true,
   }
   const hunter = new Hunter(options)
   const batches = made ?? new Batches(options, seed)

@@ -2,8 +2,8 @@
 // is simpler, and search.ts keeps the best. They come in stages, the cheap ones first: a stage has its turn only when those before it
 // get no further, since every trial costs less on what they have made smaller.
 //
-// Each find ends in the least schedule that is near where it began, and two finds of a bug seldom in the same. So the search begins once
-// more, from a failing schedule that does not depend on the find, and that end is taken unless the find's is simpler and has fewer steps.
+// Each find ends in the least schedule that is near where it began, and two finds of a bug seldom in the same. So there is a second search,
+// from a failing schedule that does not depend on the find. Its end is taken unless the find's own is simpler and has fewer steps.
 //
 // The invariant is pinned, so that the search does not slip to another bug on the way.
 
@@ -30,10 +30,18 @@ import {
   otherReleases,
   otherSeeds,
 } from './neighbours.ts'
-import { isSimpler } from './order.ts'
+import { hangsOnSeed, isSimpler } from './order.ts'
 import { askedAtOpenings } from './own-windows.ts'
 import { Search } from './search.ts'
-import { FEW_STEPS, ownStories, plainestStory, smallerStories, storiesOfOne, storiesOfTwo } from './stories.ts'
+import {
+  FEW_STEPS,
+  loneSteps,
+  ownStories,
+  plainestStory,
+  smallerStories,
+  storiesOfOne,
+  storiesOfTwo,
+} from './stories.ts'
 import { dropChunks, dropPairs, dropSingles, otherOrders, plainFields, plainKinds, plainPlaces } from './steps.ts'
 import { eachSecond, plainDelays, plainInstants, plainLengths, plainStorm } from './times.ts'
 import { configuredAlready, onePromotion, plainChannels, plainVersions, withoutPromotions } from './updates.ts'
@@ -59,7 +67,7 @@ export interface MinimiseOptions {
   readonly maxRuns?: number
   /** Asked before each candidate: true stops there too. */
   readonly stop?: (smallest: Schedule) => boolean
-  /** Asked before each candidate. True: what is left until `stop` has to be enough for the search from a common beginning. */
+  /** Asked before each candidate. True: what is left until `stop` has to be enough for the other of the two searches. */
   readonly isHalfSpent?: () => boolean
   /** Of the schedule that failed last, at first of the one that is given. Absent: more candidates are needed, and get less far. */
   readonly history?: () => readonly Event[]
@@ -69,8 +77,24 @@ export interface MinimiseOptions {
    * Another failing schedule with the bug of this one, the same however this one came about. It is shrunk too, and handed over unless
    * the find's own end is simpler and has fewer steps. Not asked where the cluster or the files are somebody's own.
    */
-  readonly firstFind?: (smallest: Schedule) => Schedule | undefined
+  readonly firstFind?: (smallest: Schedule, find: FindSoFar) => Schedule | undefined
+  /**
+   * True: that search comes first, and where it ends in two steps or fewer the find is not shrunk at all. That takes less time, but an
+   * early stop may leave the find as it was drawn.
+   */
+  readonly commonFirst?: boolean
 }
+
+/** For whoever looks for another find of the same bug. */
+export interface FindSoFar {
+  /** Shrinks the find, if that has not been done: a smaller run may show the bug in another way. */
+  shrink(): void
+  /** True: the looking has to end. */
+  isSpent(): boolean
+}
+
+/** A find's own end hardly ever has fewer steps than a common one of so many. */
+const SHORT_ENOUGH = 2
 
 /**
  * @param fails runs a candidate: true if it breaks the pinned invariant and is otherwise sound. It must be a function of
@@ -90,28 +114,40 @@ export function minimise(
     history = () => [],
     brokeAt = () => Infinity,
     firstFind = () => undefined,
+    commonFirst = false,
   }: MinimiseOptions,
 ): Minimised {
   const expecting = expectingAs(schedule)
-  // A large find that hangs on its latencies loses next to nothing by any pass, and would use up all runs before the common beginning.
-  let givesWay = !keepTopology && !keepFiles
+  const hasTwoSearches = !keepTopology && !keepFiles
+  // Either may use up all runs for nothing, such as a large find that hangs on its latencies. So the first gives way to the other.
+  let givesWay = hasTwoSearches
   const pauses = (best: Schedule): boolean => stop(best) || (givesWay && isHalfSpent())
   const options = { keepTopology, leastMembers, maxRuns, stop: pauses, history, brokeAt }
   const own = new Search(schedule, (candidate) => fails(expecting(candidate)), options)
   const stages = stagesFor(keepTopology, keepFiles)
   const endOf = ({ best, runs }: Search): Minimised => ({ schedule: fieldsInOrder(expecting(best)), runs })
+  const find: FindSoFar = {
+    shrink() {
+      exhaust(own, stages)
+      givesWay = false
+    },
+    isSpent: () => own.spent,
+  }
 
   if (!keepTopology) plainestStory(own)
-  exhaust(own, stages)
-  givesWay = false
-  if (own.spent) return endOf(own)
+  if (hasTwoSearches && commonFirst) exhaust(own, [[dropIdle, plainFleet, plainChannels]])
+  else find.shrink()
+  if (own.spent && !givesWay) return endOf(own)
   if (keepTopology) {
     const calm = anyDay ? onCalmDay(own, stages) : undefined
     if (calm === undefined) exhaust(own, [byDetours(stages)])
     return endOf(calm ?? own)
   }
-  const common = keepFiles ? undefined : fromCommonBeginning(own, firstFind, stages)
-  if (common && isNoWorse(common, own)) return endOf(common)
+  const common = keepFiles ? undefined : fromCommonBeginning(own, (like) => firstFind(like, find), stages)
+  const isWhole = common?.spent === false
+  givesWay = false
+  if (!isWhole || common.best.steps.length > SHORT_ENOUGH || hangsOnSeed(common.best)) find.shrink()
+  if (common && isNoWorse(common, own, isWhole)) return endOf(common)
   ownStories(own, keepFiles)
   exhaust(own, [...stages, ...shortening(keepFiles), ...MEETING, byDetours(stages, plainer(keepFiles))])
   return endOf(own)
@@ -120,12 +156,12 @@ export function minimise(
 /** A search to its end that begins where that of any other find of the bug would; undefined: there is no such beginning. */
 function fromCommonBeginning(
   own: Search,
-  firstFind: (smallest: Schedule) => Schedule | undefined,
+  firstFind: (like: Schedule) => Schedule | undefined,
   stages: readonly Stage[],
 ): Search | undefined {
   let search = own.from(own.best)
-  if (!storiesOfOne(search)) {
-    // a drawn schedule tries a dozen things at once, and so shows a bug sooner than stories of two steps do
+  if (!storiesOfOne(search) && !loneSteps(search)) {
+    // these try several things at once, and so show a bug sooner than stories of two steps do
     const first = own.spent ? undefined : firstFind(own.best)
     if (first) search = own.from(first)
     else if (!storiesOfTwo(search)) return undefined
@@ -147,9 +183,10 @@ function onCalmDay(own: Search, stages: readonly Stage[]): Search | undefined {
   return isNoWorse(calm, own) ? calm : undefined
 }
 
-function isNoWorse(common: Search, own: Search): boolean {
+/** @param isWhole false: it was cut short, and has ended where no other search would */
+function isNoWorse(common: Search, own: Search, isWhole = !common.spent): boolean {
   if (isSimpler(common.best, own.best)) return true // even with more steps, where the find hangs on its seed
-  return common.best.steps.length <= own.best.steps.length && !common.spent // cut short, it has ended where no other would
+  return common.best.steps.length <= own.best.steps.length && isWhole
 }
 
 type Pass = (search: Search) => unknown

@@ -55,6 +55,22 @@ describe('minimise changes two things at once:', () => {
     ])
   })
 
+  test.each([
+    ['stop-unit', 'load-unit'],
+    ['unload-unit', 'submit-unit'],
+  ] as const)('a start and a later %s are one %s', (undone, order) => {
+    const unit = { when: { at: 0 }, machine: 'm0', unit: 'a.service' }
+    const find = onOneWorker([
+      { ...unit, do: 'start-unit', file: PLAIN_FILE },
+      { ...unit, do: undone },
+    ])
+    const fails = (each: Schedule) =>
+      (has(each, 'start-unit') && has(each, undone)) || (each.steps.length === 1 && has(each, order))
+    expect(minimise(find, fails, { keepTopology: true }).schedule.steps).toEqual([
+      { ...unit, do: order, file: PLAIN_FILE },
+    ])
+  })
+
   test('a list that needs no unit in the place of one that does', () => {
     const list: Step = { when: { at: 0 }, do: 'list', machine: 'm0', what: 'unit-files' }
     const steps: Step[] = [

@@ -92,16 +92,22 @@ export function oneOrder(search: Search): void {
   const { best } = search
   const others = best.steps.flatMap((first, index) =>
     best.steps.flatMap((later, at) => {
-      if (!bringsUnit(first) || at <= index || !takesFile(later) || later.unit !== first.unit) return []
+      const order = withFile(later)
+      if (!bringsUnit(first) || at <= index || order?.unit !== first.unit) return []
       return [first, later].map(({ when }) =>
-        best.steps.with(index, { ...later, file: first.file, when }).toSpliced(at, 1),
+        best.steps.with(index, { ...order, file: first.file, when }).toSpliced(at, 1),
       )
     }),
   )
   others.some((steps) => search.trySteps(steps))
 }
 
-const takesFile = (step: Step) => step.do === 'start-unit' || step.do === 'load-unit' || step.do === 'submit-unit'
+/** The order that gives a unit the same state as this one, and can bring its file. */
+function withFile(step: Step) {
+  if (step.do === 'stop-unit') return { ...step, do: 'load-unit' as const }
+  if (step.do === 'unload-unit') return { ...step, do: 'submit-unit' as const }
+  return step.do === 'start-unit' || step.do === 'load-unit' || step.do === 'submit-unit' ? step : undefined
+}
 
 const neverMended = (operation: Operation): readonly Operation[] =>
   operation.do === 'power-cut' ? [{ do: operation.do, machine: operation.machine }] : []

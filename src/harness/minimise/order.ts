@@ -11,6 +11,9 @@ import { misnamedIn } from './unit-names.ts'
 /** Seeds up to this one are as good as each other, until all else is the same. */
 export const MOST_PLAIN_SEED = 2
 
+/** Of a schedule that was shrunk: it needs latencies that few runs have. */
+export const hangsOnSeed = ({ seed }: Schedule): boolean => seed > MOST_PLAIN_SEED
+
 /**
  * When runs begin that need a calendar, the simplest first: after a window that opens at midnight, or so many seconds before it.
  */
@@ -30,7 +33,7 @@ const ROUNDABOUT = /^Global=(?!true$)|^Conflicts=.*(?<!@)[*?[]/m
 
 /** From what matters most to a reader to what matters least. Less is simpler. */
 const MEASURES: readonly ((schedule: Schedule) => number)[] = [
-  ({ seed }) => (seed > MOST_PLAIN_SEED ? 1 : 0), // it hangs on latencies that few runs have
+  (schedule) => (hangsOnSeed(schedule) ? 1 : 0),
   ({ steps }) => steps.length,
   ({ topology }) => topology.machines.length,
   ({ tuning }) => (tuning.updates ? 1 : 0) + (tuning.fleet ? 1 : 0),

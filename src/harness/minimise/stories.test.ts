@@ -40,6 +40,26 @@ test.each(['hung', 'late-writes'])('so is a failing release while the update ser
   expect(endOf({ channel: 'alpha' }, QUICK_UPDATES, shows).steps).toMatchObject([{ behaviour: 'hangs' }, { how }])
 })
 
+test('so is a release without a signature', () => {
+  const end = endOf({ channel: 'alpha' }, QUICK_UPDATES, (each) => says(each, '"behaviour":"unsigned"'))
+  expect(end.steps).toMatchObject([{ behaviour: 'unsigned' }])
+})
+
+test('so is a release on a channel that no machine follows', () => {
+  const isElsewhere = (each: Schedule) =>
+    says(each, '"channel":"alpha"') && each.topology.machines.some(({ channel }) => channel === 'stable')
+  const find = findOf({ channel: 'alpha' }, QUICK_UPDATES, HANGS)
+  const { schedule } = minimise(find, isElsewhere, { keepTopology: false })
+  expect(schedule.steps).toMatchObject([{ do: 'publish' }])
+})
+
+test('so is one fault on a cluster that has come to rest', () => {
+  const isLate = ({ steps }: Schedule) =>
+    steps.length === 1 &&
+    steps.every((step) => step.do === 'isolate-member' && 'at' in step.when && step.when.at >= 2_000)
+  expect(endOf({}, QUICK, isLate).steps).toMatchObject([{ when: { at: 2_000 }, do: 'isolate-member' }])
+})
+
 test('so is one reboot that takes as long as in production', () => {
   const isSlow = (each: Schedule) => says(each, 'ask-reboot') && each.tuning.bootMs === REALISTIC.bootMs
   expect(endOf({}, QUICK, isSlow)).toMatchObject({ tuning: REALISTIC, steps: [{ do: 'ask-reboot' }] })

@@ -65,10 +65,23 @@ export function storiesOfOne(search: Search): boolean {
   const reboots = bareReboots(setting)
   // a time that is written into a program may be long enough for all that is quick
   const slow = reboots.map((each) => ({ ...each, tuning: REALISTIC }))
-  return search.startOver([...reboots, ...stories], mostRuns(setting)) || search.startOver(slow, slow.length)
+  return (
+    search.startOver([...reboots, ...stories, ...oddReleases(setting)], mostRuns(setting)) ||
+    search.startOver(slow, slow.length)
+  )
 }
 
-/** The same with one thing that happens on their way. Absent `isWorthARun`: each is. */
+/** One thing is done to a cluster that has come to rest. Which machine it is done to is up to the cluster. */
+export function loneSteps(search: Search): boolean {
+  const setting = settingOf(search.best)
+  const stories = (each: Schedule): readonly Story[] =>
+    anyOperation(each)
+      .filter((operation) => 'machine' in operation && operation.machine === each.topology.machines[0]?.id)
+      .map((operation) => [{ when: { at: 2_000 }, ...operation }])
+  return search.startOver(told(setting, stories), mostRuns(setting))
+}
+
+/** A plain request, with one thing that happens on its way. Absent `isWorthARun`: each is. */
 export function storiesOfTwo(search: Search, isWorthARun: (story: Schedule) => boolean = () => true): boolean {
   const setting = settingOf(search.best)
   const pairs = setting.tuning.fleet ? [...told(setting, twoUnits), ...unitMoves(setting)] : serverFails(setting)
@@ -114,6 +127,24 @@ const alone = (opening: Step): readonly Story[] => [
 
 const oddUnits = (opening: Step): readonly Story[] =>
   bringsUnit(opening) ? [...ODD_FILES, ...tiesTo('b.service')].map((file) => [{ ...opening, file }]) : []
+
+/** A single machine and a release with anything that may be wrong with one; or a sound one, on a channel that no machine follows. */
+function oddReleases(setting: Schedule): readonly Schedule[] {
+  if (!setting.tuning.updates) return []
+  const opening = openingOf(setting)
+  const unsound = failing(opening).flatMap(simplerSteps)
+  return [
+    ...told(setting, () => unsound.map((step) => [step])).filter(isOnOne),
+    ...told(setting, () => [[opening]]).map(onStable),
+  ]
+}
+
+function onStable(schedule: Schedule): Schedule {
+  const machines = schedule.topology.machines.map((each) => (each.channel ? { ...each, channel: 'stable' } : each))
+  return { ...schedule, topology: { machines } }
+}
+
+const isOnOne = ({ topology }: Schedule): boolean => topology.machines.length === 1
 
 const followed = (opening: Step, setting: Schedule): readonly Story[] =>
   [...anyStep({ ...setting, steps: [opening] }), ...another(opening)].map((next) => [opening, next])
@@ -176,7 +207,7 @@ function serverFails(setting: Schedule): readonly Schedule[] {
     })
     return [opening, ...failing(opening)].flatMap((release) => faults.map((fault) => [release, fault]))
   }
-  return told(setting, stories).filter(({ topology }) => topology.machines.length === 1)
+  return told(setting, stories).filter(isOnOne)
 }
 
 /**
