@@ -19,6 +19,9 @@ interface Minima {
   readonly slowest: number
 }
 
+/** What shrinking one find is meant to take at most. */
+const QUICK_SECONDS = 2
+
 /** Shrinks what each seed finds of the bug. */
 function minimaOf(bug: SeededBug, seeds: number): Minima {
   const ends = new Map<string, number>()
@@ -74,14 +77,17 @@ export async function measuredMinima(seededBugs: readonly SeededBug[]): Promise<
   }, chosen)
   const finds = measured.reduce((sum, each) => sum + each.finds, 0)
   const seconds = measured.reduce((sum, each) => sum + each.seconds, 0)
+  const met = measured.filter(({ ends }) => ends.length === 1)
+  const quick = met.filter(({ slowest }) => Number(slowest.toFixed(1)) <= QUICK_SECONDS) // as the table shows it
   const rows = measured.map(
     ({ name, ends, slowest, ...each }) =>
       `| ${name} | ${each.finds} | ${ends.length} | ${ends[0] ?? 0} | ${(each.seconds / Math.max(1, each.finds)).toFixed(1)} | ${slowest.toFixed(1)} |`,
   )
   return `## One minimum
 
-Finds of one bug from the seeds 1 to ${seeds}, and in how many different schedules they end. Of ${measured.length} bugs ${measured.filter(({ ends }) => ends.length === 1).length} have one
-minimum. Shrinking took ${(seconds / Math.max(1, finds)).toFixed(1)} s of processor time on average. Written by \`npm run track-record -- --minima\`.
+Finds of one bug from the seeds 1 to ${seeds}, and in how many different schedules they end. Of ${measured.length} bugs ${met.length} have one
+minimum, and ${quick.length} of those reach it within ${QUICK_SECONDS} s from every seed. Shrinking took ${(seconds / Math.max(1, finds)).toFixed(1)} s of processor time on average, in a process that has
+warmed up: the first find of a hunt takes up to three times as long. Written by \`npm run track-record -- --minima\`.
 
 | seeded bug | finds | minimal schedules | finds with the commonest | seconds each | slowest |
 | --- | --- | --- | --- | --- | --- |
