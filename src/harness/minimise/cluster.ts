@@ -194,6 +194,11 @@ export const withOne = (
   change: (machine: MachineSpec) => MachineSpec,
 ): Topology => ({ machines: machines.map((machine) => (machine.id === id ? change(machine) : machine)) })
 
+/** Each machine that updates itself follows another channel. */
+export const following = ({ machines }: Topology, instead: (channel: string) => string): Topology => ({
+  machines: machines.map((each) => (each.channel === undefined ? each : { ...each, channel: instead(each.channel) })),
+})
+
 /** Short times, and those that nobody needs left out. Steps come as they did, or as much sooner as calls, leases or boots are. */
 export function plainTuning(search: Search): void {
   const { best } = search

@@ -7,7 +7,7 @@ import type { MachineSpec } from '../../machine/topology.ts'
 import { REALISTIC } from '../../machine/tuning.ts'
 import { notApplicable, plainSteps, simplerSteps } from '../../schedule/kinds.ts'
 import type { Operation, Schedule, Step, TriggerEvent, When } from '../../schedule/schedule.ts'
-import { FEW_MACHINES, onPlainClusters, quickFor } from './cluster.ts'
+import { FEW_MACHINES, following, onPlainClusters, quickFor } from './cluster.ts'
 import { CHANGED_FILE, ODD_FILES, PLAIN_FILE, saying, tiesTo, withHabits } from './files.ts'
 import { bringsUnit } from './fleet.ts'
 import { delayOf } from './order.ts'
@@ -135,13 +135,11 @@ function oddReleases(setting: Schedule): readonly Schedule[] {
   const unsound = failing(opening).flatMap(simplerSteps)
   return [
     ...told(setting, () => unsound.map((step) => [step])).filter(isOnOne),
-    ...told(setting, () => [[opening]]).map(onStable),
+    ...told(setting, () => [[opening]]).map((story) => ({
+      ...story,
+      topology: following(story.topology, () => 'stable'),
+    })),
   ]
-}
-
-function onStable(schedule: Schedule): Schedule {
-  const machines = schedule.topology.machines.map((each) => (each.channel ? { ...each, channel: 'stable' } : each))
-  return { ...schedule, topology: { machines } }
 }
 
 const isOnOne = ({ topology }: Schedule): boolean => topology.machines.length === 1

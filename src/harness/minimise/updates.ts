@@ -5,7 +5,7 @@ import { hasUpdates, type MachineSpec } from '../../machine/topology.ts'
 import { notApplicable } from '../../schedule/kinds.ts'
 import { compareVersions } from '../../updates/version.ts'
 import type { Step } from '../../schedule/schedule.ts'
-import { withOne } from './cluster.ts'
+import { following, withOne } from './cluster.ts'
 import type { Search } from './search.ts'
 
 /** The lowest versions that people publish, in the same order. */
@@ -28,9 +28,6 @@ export function withoutPromotions(search: Search): void {
   const { steps, topology } = best
   if (!hasUpdates(topology)) return
   const reached = new Map(steps.flatMap((step) => (step.do === 'promote' ? [[step.version, step.when] as const] : [])))
-  const machines = topology.machines.map((machine) =>
-    machine.channel === undefined ? machine : { ...machine, channel: 'alpha' },
-  )
   const others = steps.flatMap((step): readonly Step[] => {
     if (step.do === 'promote') return []
     if (step.do === 'set-policy') return [{ ...step, track: 'alpha' }]
@@ -39,7 +36,7 @@ export function withoutPromotions(search: Search): void {
       ? [{ ...step, when: reached.get(step.version) ?? step.when, channel: 'alpha' }]
       : [step]
   })
-  search.try({ ...best, topology: { machines }, steps: others })
+  search.try({ ...best, topology: following(topology, () => 'alpha'), steps: others })
 }
 
 /** Where it takes a promotion, one may do: what happened on stable happens on beta. */
@@ -47,16 +44,13 @@ export function onePromotion(search: Search): void {
   const { best } = search
   if (!best.steps.some((step) => step.do === 'promote' && step.channel === 'stable')) return
   const earlier = (channel: string): string => (channel === 'stable' ? 'beta' : channel)
-  const machines = best.topology.machines.map((machine) =>
-    machine.channel === undefined ? machine : { ...machine, channel: earlier(machine.channel) },
-  )
   const steps = best.steps.flatMap((step): readonly Step[] => {
     if (step.do === 'promote') return step.channel === 'beta' ? [] : [{ ...step, channel: earlier(step.channel) }]
     if (step.do === 'set-policy') return [{ ...step, track: earlier(step.track) }]
     if (step.do === 'blacklist') return [{ ...step, channels: [...new Set(step.channels.map(earlier))] }]
     return step.do === 'configure' && step.channel ? [{ ...step, channel: earlier(step.channel) }] : [step]
   })
-  search.try({ ...best, topology: { machines }, steps })
+  search.try({ ...best, topology: following(best.topology, earlier), steps })
 }
 
 /** A machine has from the beginning what a step configures. */
@@ -81,10 +75,8 @@ export function plainChannels(search: Search): void {
   const steps = best.steps.filter((step) => notApplicable(step, still) === undefined)
   if (search.try({ ...best, topology: still, tuning, steps })) return
   for (const channel of PLAIN_CHANNELS) {
-    const alike = topology.machines.map((machine) =>
-      machine.channel === undefined ? machine : { ...machine, channel },
-    )
-    if (JSON.stringify(alike) === JSON.stringify(topology.machines)) return
-    if (search.try({ ...best, topology: { machines: alike } })) return
+    const alike = following(topology, () => channel)
+    if (JSON.stringify(alike.machines) === JSON.stringify(topology.machines)) return
+    if (search.try({ ...best, topology: alike })) return
   }
 }
