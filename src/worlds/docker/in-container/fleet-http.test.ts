@@ -1,11 +1,11 @@
 import { once } from 'node:events'
 import { request } from 'node:http'
-import { connect, type AddressInfo } from 'node:net'
+import { connect, createServer, type AddressInfo } from 'node:net'
 import { text } from 'node:stream/consumers'
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals'
 import type { ApiReply, ApiRequest } from '../../../fleet/api/message.ts'
 import type { Json } from '../../../runtime/wire.ts'
-import { openFleetHttp } from './fleet-http.ts'
+import { openFleetHttp, openFleetHttpOnAll } from './fleet-http.ts'
 
 const asked: ApiRequest[] = []
 let reply: ApiReply | undefined
@@ -88,3 +88,23 @@ describe("fleet's API over HTTP", () => {
     expect(asked).toHaveLength(before)
   })
 })
+
+// other systems have no such address
+if (process.platform === 'linux') {
+  test("it is served though the engine's name server has drawn the same port", async () => {
+    await using names = createServer().listen(0, '127.0.0.11')
+    await once(names, 'listening')
+    const taken = (names.address() as AddressInfo).port
+    const servers = await openFleetHttpOnAll(
+      async () => ({ status: 204 }),
+      taken,
+      () => ['127.0.0.1'],
+    )
+    try {
+      const [response] = await once(request({ host: '127.0.0.1', port: taken, agent: false }).end(), 'response')
+      expect(response.resume().statusCode).toBe(204)
+    } finally {
+      for (const each of servers) each.close()
+    }
+  })
+}

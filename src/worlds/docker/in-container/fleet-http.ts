@@ -2,11 +2,14 @@
 //
 // Plain HTTP, for the loopback or behind a proxy that terminates TLS.
 
+import { once } from 'node:events'
 import type { IncomingMessage, Server, ServerResponse } from 'node:http'
+import { networkInterfaces } from 'node:os'
 import { BODY_LIMIT } from '../../../fleet/api/body.ts'
 import type { ApiReply, ApiRequest } from '../../../fleet/api/message.ts'
 import { FLEET_VERSION } from '../../../fleet/config.ts'
 import type { Json } from '../../../runtime/wire.ts'
+import { codeOf } from '../engine/errors.ts'
 import { refusalOf } from '../http/browser-guard.ts'
 import type { LocalAsk } from '../http/wire.ts'
 import { createServer } from '../http/node-http.ts'
@@ -51,6 +54,33 @@ export function openFleetHttp({ ask, listen, withinMs = ANSWER_WITHIN_MS }: Flee
     })
   }).listen(listen.port, listen.host)
 }
+
+/**
+ * Serves on all addresses of the machine. fleet's port is among those that the kernel hands out by chance, and the Docker engine takes
+ * one of them for its name server, on an address of its own. Where that is this one, each of the others is served by itself.
+ */
+export async function openFleetHttpOnAll(
+  ask: LocalAsk,
+  port: number,
+  addresses = ownAddresses,
+): Promise<readonly Server[]> {
+  const on = async (host: string): Promise<Server> => {
+    const server = openFleetHttp({ ask, listen: { host, port } })
+    await once(server, 'listening')
+    return server
+  }
+  try {
+    return [await on('0.0.0.0')]
+  } catch (error) {
+    if (codeOf(error) !== 'EADDRINUSE') throw error
+    return Promise.all(addresses().map(on))
+  }
+}
+
+const ownAddresses = (): readonly string[] =>
+  Object.values(networkInterfaces())
+    .flatMap((each) => each ?? [])
+    .flatMap(({ family, address }) => (family === 'IPv4' ? address : []))
 
 function send(response: ServerResponse, { status, body }: ApiReply): void {
   const text = body === undefined ? '' : JSON.stringify(body)

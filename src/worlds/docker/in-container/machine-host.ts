@@ -43,7 +43,7 @@ import {
 import { diskPort } from './disk-port.ts'
 import { textOf } from './disk-files.ts'
 import { fleetLockPort } from './fleetlock-port.ts'
-import { openFleetHttp } from './fleet-http.ts'
+import { openFleetHttpOnAll } from './fleet-http.ts'
 import { LOCKSMITHD_PORT } from './locksmithd/daemon.ts'
 import { locksmithdPort } from './locksmithd/port.ts'
 import { lossesOn } from './losses.ts'
@@ -69,7 +69,7 @@ export function machineHost({ config, boot, kernel, record, release }: MachineHo
       listen: { host: '0.0.0.0', port: WIRE_LISTEN_PORT },
       urlOf: (machine) => `http://${machine}:${WIRE_LISTEN_PORT}`,
       onFirstServed: {
-        [FLEET_SERVICE]: (ask) => openFleetHttp({ ask, listen: { host: '0.0.0.0', port: FLEET_API_PORT } }),
+        [FLEET_SERVICE]: (ask) => void openFleetHttpOnAll(ask, FLEET_API_PORT),
       },
     }).port,
     [FLEETLOCK_PORT]: fleetLockPort(tuning.callTimeoutMs),
