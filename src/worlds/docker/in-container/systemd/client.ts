@@ -3,12 +3,12 @@
 //
 // Source: org.freedesktop.systemd1(5).
 
-import { existsSync } from 'node:fs'
 import { Duplex } from 'node:stream'
 import { setTimeout as pause } from 'node:timers/promises'
 import type { UnitName } from '../../../../fleet/unit.ts'
 import { DbusConnection, type Signal } from '../dbus/connection.ts'
 import { type Argument, textOf, type Value } from '../dbus/values.ts'
+import { listensAt } from './listening-ports.ts'
 import { spawnInside } from './nsenter.ts'
 import type { SystemdHandle } from './start.ts'
 
@@ -47,7 +47,7 @@ export class SystemdClient {
 
   /** Resolves once systemd answers. */
   static async connect(options: ClientOptions): Promise<SystemdClient> {
-    while (!existsSync(SOCKET)) await pause(LOOK_AGAIN_MS)
+    while (!listensAt(SOCKET)) await pause(LOOK_AGAIN_MS)
     const client = new SystemdClient(options)
     await client.#logToJournal()
     return client

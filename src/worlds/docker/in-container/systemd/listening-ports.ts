@@ -1,6 +1,6 @@
-// On which TCP ports processes listen. It is read from the kernel, without connecting to them.
+// On which TCP ports and sockets processes listen. It is read from the kernel, without connecting to them.
 //
-// Source: proc(5), /proc/net/tcp.
+// Source: proc(5), /proc/net/tcp and /proc/net/unix.
 
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs'
 
@@ -37,6 +37,15 @@ export function listeningOf(pids: readonly number[]): readonly Listening[] {
   const all = ['tcp', 'tcp6'].flatMap((table) => listeningIn(textOr(`/proc/${first}/net/${table}`)))
   return all.filter(({ inode }) => inodes.has(inode))
 }
+
+const ACCEPTS = 0x1_0000
+
+/** Whether connections to a Unix socket are taken. Its file is there a moment earlier, and whoever comes then is refused. */
+export const listensAt = (path: string, table = textOr('/proc/net/unix')): boolean =>
+  table.split('\n').some((line) => {
+    const [, , , flags = '', , , , bound] = line.trim().split(/\s+/)
+    return bound === path && (parseInt(flags, 16) & ACCEPTS) !== 0
+  })
 
 function socketsOf(pid: number): readonly string[] {
   const folder = `/proc/${pid}/fd`

@@ -5,7 +5,7 @@ import { containerOf, detaches, startsContainer } from './container-of.ts'
 import type { RunningContainer } from './engine.ts'
 import { Failures } from './failures.ts'
 import { tellingWords } from './journal.ts'
-import { listeningIn } from './listening-ports.ts'
+import { listeningIn, listensAt } from './listening-ports.ts'
 import { MainProcesses } from './main-processes.ts'
 
 const A = 'a.service'
@@ -14,6 +14,18 @@ test('a unit has a path by its name, whatever stands in that', () => {
   expect(pathOf('my-app@1.service')).toBe('/org/freedesktop/systemd1/unit/my_2dapp_401_2eservice')
   expect(pathOf('1.timer')).toBe('/org/freedesktop/systemd1/unit/_31_2etimer')
   for (const name of ['my-app@1.service', 'a\\x2db_c.mount', '1é.service']) expect(nameOf(pathOf(name))).toBe(name)
+})
+
+test('a socket takes connections once it listens, and not once it has its file', () => {
+  const table = (flags: string): string =>
+    [
+      'Num       RefCount Protocol Flags    Type St Inode Path',
+      '0000000079d2b105: 00000002 00000000 00010000 0001 01 1045896 /run/systemd/journal/stdout',
+      `0000000079d2b106: 00000002 00000000 ${flags} 0001 01 1045897 /run/systemd/private`,
+      '0000000079d2b107: 00000002 00000000 00010000 0001 01 1045898',
+    ].join('\n')
+  expect(listensAt('/run/systemd/private', table('00000000'))).toBe(false)
+  expect(listensAt('/run/systemd/private', table('00010000'))).toBe(true)
 })
 
 describe('main processes', () => {
