@@ -38,10 +38,21 @@ const notHeld = ({ judgement, recording }: Tried): readonly string[] =>
     return `${id}: ${verdict.kind === 'violated' ? inContext(verdict.violation, recording.events) : verdict.why}`
   })
 
+/** Why the ground was not solid, with the last words of whatever failed in the harness. */
+export function notAssumed({ judgement, recording }: Tried): readonly string[] {
+  return judgement.assumptions.flatMap(({ id, broken }) => {
+    if (!broken) return []
+    const evidence = recording.events.flatMap((event) =>
+      event.kind === 'harness.fault' && broken.events.includes(event.id) ? event.evidence : [],
+    )
+    return [`${id}: ${broken.why}`, ...evidence].join('\n')
+  })
+}
+
 /** Fails unless every promise held, on solid ground. */
 export function hasHeld(tried: Tried): void {
   const { judgement } = tried
-  expect(judgement.assumptions.filter(({ broken }) => broken)).toEqual([])
+  expect(notAssumed(tried)).toEqual([])
   expect(notHeld(tried)).toEqual([])
   expect(judgement.verdict).toBe('holds')
 }
@@ -50,7 +61,7 @@ export function hasHeld(tried: Tried): void {
 export function hasExpectedVerdict(tried: Tried): void {
   const { schedule, judgement } = tried
   if (schedule.expect?.violated.length === 0) hasHeld(tried)
-  expect(judgement.assumptions.filter(({ broken }) => broken)).toEqual([])
+  expect(notAssumed(tried)).toEqual([])
   expect(violatedBy(judgement)).toEqual(schedule.expect?.violated)
   expect(judgement.verdict).toBe(schedule.expect?.violated.length === 0 ? 'holds' : 'violated')
   const met = judgement.goals.filter((goal) => goal.met).map(({ id }) => id)

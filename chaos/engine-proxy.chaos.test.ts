@@ -39,13 +39,13 @@ afterAll(async () => {
 })
 
 /** Runs the trial, and does something to the engine when the storm begins: a machine is about to reboot. */
-async function tried(strike: () => Promise<unknown>): Promise<Tried> {
+async function tried(strike: () => Promise<unknown>, played = schedule): Promise<Tried> {
   const struck = Promise.withResolvers<unknown>()
   const onEvent = (event: Event): void => {
     if (event.kind === 'phase' && event.phase === 'storm') struck.resolve(strike())
   }
   await using world = dockerWorld()
-  const trial = await runTrial(world, schedule, reference, { onEvent })
+  const trial = await runTrial(world, played, reference, { onEvent })
   await struck.promise
   return trial
 }
@@ -54,6 +54,12 @@ async function awayFor(ms: number): Promise<void> {
   await proxy.away()
   await pause(ms)
   await proxy.back()
+}
+
+async function isFault({ judgement, recording }: Tried, what: string): Promise<void> {
+  expect(judgement.verdict).toBe('harness-fault')
+  expect(recording.events.find((event) => event.kind === 'harness.fault')).toMatchObject({ what })
+  expect(await left(process.pid)).toBe(0)
 }
 
 test.each([
@@ -68,11 +74,6 @@ test.each([
     'the Docker engine went away',
   ],
   [
-    'drops what machines say',
-    async () => expect(proxy.cut(/\/attach/)).toBe(2),
-    'the Docker engine has lost sight of the program of m0',
-  ],
-  [
     'is silent for three seconds',
     async () => {
       proxy.answer(/./, 'lost')
@@ -81,16 +82,14 @@ test.each([
     },
     'the Docker engine was too slow',
   ],
-])(
-  'an engine that %s is a fault of the harness',
-  async (_, strike, what) => {
-    const { judgement, recording } = await tried(strike)
-    expect(judgement.verdict).toBe('harness-fault')
-    expect(recording.events.find((event) => event.kind === 'harness.fault')).toMatchObject({ what })
-    expect(await left(process.pid)).toBe(0)
-  },
-  60_000,
-)
+])('an engine that %s is a fault of the harness', async (_, strike, what) => isFault(await tried(strike), what), 60_000)
+
+test('an engine that drops what machines say is a fault of the harness', async () => {
+  // a trial that is over within seconds misses their events before it misses the machines
+  const lasting: Schedule = { ...schedule, steps: [...schedule.steps, { when: { at: 20_000 }, do: 'wait' }] }
+  const strike = async () => expect(proxy.cut(/\/attach/)).toBe(2)
+  await isFault(await tried(strike, lasting), 'the Docker engine has lost sight of the program of m0')
+}, 60_000)
 
 test('an engine that takes its time does no harm', async () => {
   const { judgement } = await tried(async () => proxy.answer(/./, { lateByMs: 400 }))

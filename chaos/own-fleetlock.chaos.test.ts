@@ -10,7 +10,7 @@ import { violatedBy } from '../src/harness/judge.ts'
 import { runTrial, type Tried } from '../src/harness/trial.ts'
 import type { FleetLockProgram, Platform } from '../src/machine/platform.ts'
 import { dockerWorld } from '../src/worlds/docker/docker-world.ts'
-import { hasHeld } from './as-expected.ts'
+import { hasHeld, notAssumed } from './as-expected.ts'
 import { PYTHON, pythonImage } from './python-image.ts'
 
 const WITHIN_MS = 300_000
@@ -40,9 +40,9 @@ async function tried(name: string, server: FleetLockProgram | Named): Promise<Tr
 test(
   'one that forgets who holds the lock when it starts again lets two machines reboot at once',
   async () => {
-    const { judgement } = await tried('restart', own)
-    expect(judgement.assumptions.filter(({ broken }) => broken)).toEqual([])
-    expect(violatedBy(judgement)).toContain('reboot-limit')
+    const forgot = await tried('restart', own)
+    expect(notAssumed(forgot)).toEqual([])
+    expect(violatedBy(forgot.judgement)).toContain('reboot-limit')
   },
   WITHIN_MS,
 )

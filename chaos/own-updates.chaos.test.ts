@@ -11,7 +11,7 @@ import { runTrial, type Tried } from '../src/harness/trial.ts'
 import type { Platform, UpdatesProgram } from '../src/machine/platform.ts'
 import type { Step } from '../src/schedule/schedule.ts'
 import { dockerWorld } from '../src/worlds/docker/docker-world.ts'
-import { hasHeld, patiently } from './as-expected.ts'
+import { hasHeld, notAssumed, patiently } from './as-expected.ts'
 import { goTool, whereGoIs } from './go-tool.ts'
 import { PYTHON, pythonImage } from './python-image.ts'
 
@@ -42,7 +42,7 @@ test(
       tried('restart', own),
       tried('restart', { ...own, env: { FILE: '/var/tmp/given' } }),
     ])
-    expect(forgot.judgement.assumptions.filter(({ broken }) => broken)).toEqual([])
+    expect(notAssumed(forgot)).toEqual([])
     expect(violatedBy(forgot.judgement)).toEqual(['rollout-rate'])
     hasHeld(kept)
     expect(kept.judgement.notKnown).toEqual([expect.stringContaining('server.py) keeps is not known')])

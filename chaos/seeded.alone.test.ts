@@ -4,14 +4,15 @@
 import { describe, expect, test } from '@jest/globals'
 import { violatedBy } from '../src/harness/judge.ts'
 import { seededBugs } from '../platforms/seeded-bugs/index.ts'
+import { notAssumed } from './as-expected.ts'
 import { playInContainers, smallestOf } from './seeded-trial.ts'
 
 describe.each(seededBugs.filter(({ inDocker }) => inDocker))('the seeded bug $platform.name', (bug) => {
   const { caughtBy, inDocker } = bug
   test(`breaks ${caughtBy} in containers`, async () => {
     const schedule = typeof inDocker === 'boolean' ? smallestOf(bug).schedule : inDocker
-    const { judgement } = await playInContainers(bug, schedule)
-    expect(judgement.assumptions.filter(({ broken }) => broken)).toEqual([])
-    expect(violatedBy(judgement)).toContain(caughtBy)
+    const played = await playInContainers(bug, schedule)
+    expect(notAssumed(played)).toEqual([])
+    expect(violatedBy(played.judgement)).toContain(caughtBy)
   }, 120_000)
 })
