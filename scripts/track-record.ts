@@ -22,6 +22,6 @@ const keepMinima = process.argv.some((argument) => argument.startsWith('--only')
 
 if (process.argv.includes('--containers')) writeSection(await playedInContainers())
 else if (process.argv.includes('--minima')) keepMinima(await measuredMinima(seededBugs))
-else if (process.argv.includes('--cores')) writeSection(measuredCores())
+else if (process.argv.includes('--cores')) writeSection(await measuredCores())
 else if (process.argv.includes('--mutants')) writeSection(drawnMutants())
 else writeSection(await measuredFinds())

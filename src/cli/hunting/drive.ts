@@ -5,6 +5,7 @@ import { BATCH } from '../../harness/draws.ts'
 import type { HuntOutcome } from '../../harness/hunt.ts'
 import type { HuntEnd } from '../../reporting/result.ts'
 import { eventfulness, type Timed } from '../../harness/hunter.ts'
+import { tuneForAllCores } from '../../v8/flags.ts'
 import { onBusyMachine } from '../busy.ts'
 import { Interrupt } from '../interrupt.ts'
 import { progress } from '../progress.ts'
@@ -68,6 +69,7 @@ export class HuntThreads implements AsyncDisposable {
     this.#catch = new Catch(this.#news, job.invariant)
     this.#line = progress('hunting', quiet)
     const count = Math.max(1, Math.min(workers, Math.ceil(maxRuns / BATCH / (job.shard?.of ?? 1))))
+    if (count >= availableParallelism()) tuneForAllCores()
     this.#seen = new Progress(count, this.#news)
     this.#hands = Array.from({ length: count }, (_, index) => this.#hire(job, index))
     this.signal.addEventListener('abort', () => {

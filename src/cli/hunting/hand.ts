@@ -9,8 +9,8 @@ import type { Found, HuntMessage, Loaded, ThreadData } from './thread.ts'
 
 const THREAD = new URL(`./thread${import.meta.url.endsWith('.ts') ? '.ts' : '.js'}`, import.meta.url)
 
-/** Room for a few trials. Node would take four times as much, and hunt no faster. */
-const YOUNG_MB = 48
+/** Room for a few trials. With half of it a hunt is slower by a twentieth; Node would take twice as much, and hunt no faster. */
+const YOUNG_MB = 96
 
 /** The platform on trial has ended its thread, in this run. */
 export interface Died {
