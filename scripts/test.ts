@@ -24,11 +24,12 @@ const given = process.argv.slice(2)
 const forJest = given.filter((argument) => argument !== SET_UP)
 const NONE: Tally = { passed: 0, failed: 0, skipped: 0 }
 
-/** Each test file has its modules anew, and so warms up as a short hunt does. */
-const FOR_ALL = ['--experimental-vm-modules', '--disable-warning=ExperimentalWarning', ...FLAGS_FOR_TRIALS]
-
-/** Room for trials to end before they are collected as old. */
-const FOR_HUNTS = ['--min-semi-space-size=64']
+const FLAGS = [
+  '--experimental-vm-modules',
+  '--disable-warning=ExperimentalWarning',
+  ...FLAGS_FOR_TRIALS, // each test file has its modules anew, and so warms up as a short hunt does
+  '--min-semi-space-size=64', // room for trials and modules to end before they are collected as old
+]
 
 /** A signal ends what runs (see run-child.ts), and nothing is begun after it. */
 let isStopped = false
@@ -43,10 +44,9 @@ async function runJest(args: readonly string[], aside = false): Promise<Tally> {
   const folder = mkdtempSync(join(tmpdir(), 'seatrial-tally-'))
   try {
     const file = join(folder, 'tally.json')
-    const flags = [...FOR_ALL, ...(aside ? FOR_HUNTS : [])]
     // a flag that takes no list comes last, or the list would swallow the caller's first pattern
     const ours = ['--reporters=default', `--reporters=${join(root, 'scripts/tally-reporter.ts')}`, '--passWithNoTests']
-    const { code, output } = await runChild(process.execPath, [...flags, jest, ...args, ...ours, ...forJest], {
+    const { code, output } = await runChild(process.execPath, [...FLAGS, jest, ...args, ...ours, ...forJest], {
       cwd: root,
       output: aside ? 'kept' : 'shown',
       env: { SEATRIAL_TALLY: file },
