@@ -50,6 +50,10 @@ export function otherKinds(step: Step, machine: MachineId): readonly Step[] {
 export const plainSteps = (machine: MachineId, forMs: number): readonly Operation[] =>
   KINDS.flatMap((kind) => (kinds[kind].rare ? [] : (saying(kind, { machine, forMs }) ?? [])))
 
+/** The same of the rare kinds. */
+export const rareSteps = (machine: MachineId, forMs: number): readonly Operation[] =>
+  KINDS.flatMap((kind) => (kinds[kind].rare ? (saying(kind, { machine, forMs }) ?? []) : []))
+
 const KINDS = Object.keys(kinds) as Operation['do'][]
 
 /** Among all kinds: an earlier one is the simpler one, and those of one's own come last. */

@@ -21,6 +21,7 @@ import {
 import { detoursFrom } from './detours.ts'
 import { expectingAs, otherFiles, otherWayRound, plainFleet, plainUnits, unitsFirst, runningAnywhere } from './fleet.ts'
 import { dropCauses, dropIdle, onlyWaits } from './history.ts'
+import { loneSteps, oddLoneSteps } from './lone-steps.ts'
 import {
   askedLater,
   fewerWithOtherFields,
@@ -33,15 +34,7 @@ import {
 import { hangsOnSeed, isSimpler } from './order.ts'
 import { askedAtOpenings } from './own-windows.ts'
 import { Search } from './search.ts'
-import {
-  FEW_STEPS,
-  loneSteps,
-  ownStories,
-  plainestStory,
-  smallerStories,
-  storiesOfOne,
-  storiesOfTwo,
-} from './stories.ts'
+import { FEW_STEPS, ownStories, plainestStory, smallerStories, storiesOfOne, storiesOfTwo } from './stories.ts'
 import { dropChunks, dropPairs, dropSingles, otherOrders, plainFields, plainKinds, plainPlaces } from './steps.ts'
 import { eachSecond, plainDelays, plainInstants, plainLengths, plainStorm } from './times.ts'
 import { configuredAlready, onePromotion, plainChannels, plainVersions, withoutPromotions } from './updates.ts'
@@ -164,7 +157,7 @@ function fromCommonBeginning(
     // these try several things at once, and so show a bug sooner than stories of two steps do
     const first = own.spent ? undefined : firstFind(own.best)
     if (first) search = own.from(first)
-    else if (!storiesOfTwo(search)) return undefined
+    else if (!oddLoneSteps(search) && !storiesOfTwo(search)) return undefined
   }
   exhaust(search, stages)
   if (!search.spent) smallerStories(search)

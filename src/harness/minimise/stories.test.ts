@@ -1,4 +1,4 @@
-import { expect, test } from '@jest/globals'
+import { describe, expect, test } from '@jest/globals'
 import type { MachineSpec } from '../../machine/topology.ts'
 import { QUICK, QUICK_UPDATES, REALISTIC, type Tuning } from '../../machine/tuning.ts'
 import { cluster } from '../../schedule/arbitrary.ts'
@@ -53,6 +53,12 @@ test('so is a release on a channel that no machine follows', () => {
   expect(schedule.steps).toMatchObject([{ do: 'publish' }])
 })
 
+test('so is one that a machine has to boot into', () => {
+  const boots = (each: Schedule) =>
+    says(each, '"behaviour":"unsigned"') && each.topology.machines.some(({ strategy }) => strategy === 'etcd-lock')
+  expect(endOf({ channel: 'alpha' }, QUICK_UPDATES, boots).steps).toMatchObject([{ behaviour: 'unsigned' }])
+})
+
 test('so is one fault on a cluster that has come to rest', () => {
   const isLate = ({ steps }: Schedule) =>
     steps.length === 1 &&
@@ -85,4 +91,20 @@ test('a find that hangs on its seed gives way to a longer one that does not', ()
   const fails = (each: Schedule) => hangs(each) >= (each.seed === find.seed ? 2 : 3)
   const { schedule } = minimise(find, fails, { keepTopology: false, firstFind: () => findOf({}, QUICK, HANGS) })
   expect([schedule.seed, hangs(schedule)]).toEqual([0, 3])
+})
+
+describe('one step of which no find says anything', () => {
+  const endWith = (shows: (schedule: Schedule) => boolean) =>
+    endOf({ fleet: { metadata: {} } }, fleetTimes(QUICK), shows).steps
+
+  test.each(['revoke-leases', 'stall-fsync', 'compact'])('of the rare kind %s', (kind) => {
+    expect(endWith((each) => says(each, `"do":"${kind}"`))).toMatchObject([{ do: kind }])
+  })
+
+  test('a fault that outlasts the usual storm', () => {
+    const lasts = ({ steps, tuning }: Schedule) =>
+      tuning.stormMs >= 50_000 &&
+      steps.some((step) => step.do === 'cut' && step.direction === 'answers' && step.forMs >= 50_000)
+    expect(endWith(lasts)).toMatchObject([{ do: 'cut', direction: 'answers' }])
+  })
 })

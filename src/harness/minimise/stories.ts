@@ -49,7 +49,7 @@ export function plainestStory(search: Search): void {
 }
 
 /** All that the plain stories know of a find: whether it has units or updates. */
-function settingOf({ startsAt: _, topology, ...others }: Schedule): Schedule {
+export function settingOf({ startsAt: _, topology, ...others }: Schedule): Schedule {
   const machines = topology.machines.map(({ id, roles, group, channel, fleet }): MachineSpec => ({
     ...{ id, roles, group, strategy: 'etcd-lock' },
     ...(channel !== undefined && { channel: 'alpha' }),
@@ -69,16 +69,6 @@ export function storiesOfOne(search: Search): boolean {
     search.startOver([...reboots, ...stories, ...oddReleases(setting)], mostRuns(setting)) ||
     search.startOver(slow, slow.length)
   )
-}
-
-/** One thing is done to a cluster that has come to rest. Which machine it is done to is up to the cluster. */
-export function loneSteps(search: Search): boolean {
-  const setting = settingOf(search.best)
-  const stories = (each: Schedule): readonly Story[] =>
-    anyOperation(each)
-      .filter((operation) => 'machine' in operation && operation.machine === each.topology.machines[0]?.id)
-      .map((operation) => [{ when: { at: 2_000 }, ...operation }])
-  return search.startOver(told(setting, stories), mostRuns(setting))
 }
 
 /** A plain request, with one thing that happens on its way. Absent `isWorthARun`: each is. */
@@ -114,7 +104,7 @@ export function ownStories(search: Search, keepFiles: boolean): void {
 export type Story = readonly Step[]
 
 /** Each story on each small cluster. */
-const told = (schedule: Schedule, storiesIn: (setting: Schedule) => readonly Story[]): readonly Schedule[] =>
+export const told = (schedule: Schedule, storiesIn: (setting: Schedule) => readonly Story[]): readonly Schedule[] =>
   onSmallClusters({ ...schedule, steps: [] }).flatMap((setting) =>
     storiesIn(setting).map((steps) => ({ ...setting, steps })),
   )
@@ -128,13 +118,14 @@ const alone = (opening: Step): readonly Story[] => [
 const oddUnits = (opening: Step): readonly Story[] =>
   bringsUnit(opening) ? [...ODD_FILES, ...tiesTo('b.service')].map((file) => [{ ...opening, file }]) : []
 
-/** A single machine and a release with anything that may be wrong with one; or a sound one, on a channel that no machine follows. */
+/** A release with anything that may be wrong with one; or a sound one, on a channel that no machine follows. */
 function oddReleases(setting: Schedule): readonly Schedule[] {
   if (!setting.tuning.updates) return []
   const opening = openingOf(setting)
   const unsound = failing(opening).flatMap(simplerSteps)
   return [
-    ...told(setting, () => unsound.map((step) => [step])).filter(isOnOne),
+    // it takes two machines for one to boot into it
+    ...told(setting, () => unsound.map((step) => [step])).filter(({ topology }) => topology.machines.length <= 2),
     ...told(setting, () => [[opening]]).map((story) => ({
       ...story,
       topology: following(story.topology, () => 'stable'),
