@@ -7,6 +7,7 @@ import type { Event } from '../src/history/event.ts'
 import type { Violation } from '../src/invariants/verdict.ts'
 import { describeEvent } from '../src/reporting/event-words.ts'
 import type { Schedule } from '../src/schedule/schedule.ts'
+import { notAssumed } from './not-assumed.ts'
 
 const STORM_MS = 120_000
 export const SETTLE_MS = 90_000
@@ -37,17 +38,6 @@ const notHeld = ({ judgement, recording }: Tried): readonly string[] =>
     if (verdict.kind === 'holds') return []
     return `${id}: ${verdict.kind === 'violated' ? inContext(verdict.violation, recording.events) : verdict.why}`
   })
-
-/** Why the ground was not solid, with the last words of whatever failed in the harness. */
-export function notAssumed({ judgement, recording }: Tried): readonly string[] {
-  return judgement.assumptions.flatMap(({ id, broken }) => {
-    if (!broken) return []
-    const evidence = recording.events.flatMap((event) =>
-      event.kind === 'harness.fault' && broken.events.includes(event.id) ? event.evidence : [],
-    )
-    return [`${id}: ${broken.why}`, ...evidence].join('\n')
-  })
-}
 
 /** Fails unless every promise held, on solid ground. */
 export function hasHeld(tried: Tried): void {

@@ -10,7 +10,8 @@ import { violatedBy } from '../src/harness/judge.ts'
 import { runTrial, type Tried } from '../src/harness/trial.ts'
 import type { FleetLockProgram, Platform } from '../src/machine/platform.ts'
 import { dockerWorld } from '../src/worlds/docker/docker-world.ts'
-import { hasHeld, notAssumed } from './as-expected.ts'
+import { hasHeld } from './as-expected.ts'
+import { notAssumed } from './not-assumed.ts'
 import { PYTHON, pythonImage } from './python-image.ts'
 
 const WITHIN_MS = 300_000

@@ -4,7 +4,7 @@
 import { describe, expect, test } from '@jest/globals'
 import { violatedBy } from '../src/harness/judge.ts'
 import { seededBugs } from '../platforms/seeded-bugs/index.ts'
-import { notAssumed } from './as-expected.ts'
+import { notAssumed } from './not-assumed.ts'
 import { playInContainers, smallestOf } from './seeded-trial.ts'
 
 describe.each(seededBugs.filter(({ inDocker }) => inDocker))('the seeded bug $platform.name', (bug) => {

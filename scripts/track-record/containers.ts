@@ -1,6 +1,7 @@
 // Whether what the simulation finds shows in containers: the smallest schedule of each seeded bug is played there once. Where it
 // does not, either the schedule hangs on who is faster, or a judge does not see in a real history what it sees in a simulated one.
 
+import { notAssumed } from '../../chaos/not-assumed.ts'
 import { playInContainers, smallestOf } from '../../chaos/seeded-trial.ts'
 import type { SeededBug } from '../../platforms/seeded-bugs/seeded-bug.ts'
 import { violatedBy } from '../../src/harness/judge.ts'
@@ -14,9 +15,11 @@ type Outcome = 'shown' | 'not shown' | 'harness fault' | 'too long'
 async function outcomeOf(bug: SeededBug): Promise<Outcome> {
   const { schedule, recording } = smallestOf(bug)
   if (recording.endedAt > LONGEST_MS) return 'too long'
-  const { judgement } = await playInContainers(bug, schedule)
-  if (judgement.verdict === 'harness-fault') return 'harness fault'
-  return violatedBy(judgement).includes(bug.caughtBy) ? 'shown' : 'not shown'
+  const played = await playInContainers(bug, schedule)
+  const { judgement } = played
+  if (judgement.verdict !== 'harness-fault') return violatedBy(judgement).includes(bug.caughtBy) ? 'shown' : 'not shown'
+  console.error(notAssumed(played).join('\n')) // it cannot be played again
+  return 'harness fault'
 }
 
 /** The section of the track record. */
