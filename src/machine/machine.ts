@@ -82,9 +82,11 @@ class Machine {
   }
 
   *run(): Program<void> {
-    const { spec, boot: number, os } = this.#context
+    const { spec, boot: number, os, tuning, underway } = this.#context
     this.#startedAt = yield* now()
     if (os) this.#context = { ...this.#context, spec: (yield* configure(spec)).spec }
+    // a boot can be quicker than a request that the one before has sent
+    if (number > 1 && this.#mayHaveAskedServer) underway?.inherit(this.#startedAt + tuning.callTimeoutMs)
     yield* spawn(
       'init',
       this.#init.run(() => this.#stop()),
@@ -139,11 +141,14 @@ class Machine {
 
   /** A FleetLock request of the boot before may still free the slot, until one of this boot, which came after it, is answered. */
   *#operatorReboot(): Program<Answer> {
-    const { spec, tuning, underway } = this.#context
+    const { tuning, underway } = this.#context
     const isEarly = !underway?.wasAnswered && (yield* now()) < this.#startedAt + inFlightMs(tuning)
-    const mayHaveAsked = [spec, this.#delivered].some((each) => strategyOf(each) === 'fleetlock')
-    if (isEarly && mayHaveAsked) return { says: WAITS_FOR_SERVER }
+    if (isEarly && this.#mayHaveAskedServer) return { says: WAITS_FOR_SERVER }
     return yield* operatorReboot(this.#context, this.#daemons['lock daemon'])
+  }
+
+  get #mayHaveAskedServer(): boolean {
+    return [this.#context.spec, this.#delivered].some((each) => strategyOf(each) === 'fleetlock')
   }
 
   *#askedToReboot(): Program<Answer> {

@@ -14,6 +14,11 @@ export class InFlightRequests {
     return this.#wasAnswered
   }
 
+  /** One that was sent before this boot may arrive until then. */
+  inherit(until: number): void {
+    this.#doneBy = Math.max(this.#doneBy, until)
+  }
+
   /**
    * The same client, with its requests tracked here.
    * @param atMostMs how long after it was sent a request can still take effect
