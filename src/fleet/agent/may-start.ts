@@ -34,21 +34,23 @@ export function whyNotYet(unit: Unit, memory: AgentMemory, context: StartContext
   if (!isAtRest(here)) return 'it has not stopped yet'
   const obstacle = obstacleTo(unit, context, memory)
   if (obstacle) return `it conflicts with ${obstacle.name}, which has not stopped yet`
-  if (!unit.requirements.global) {
+  const started = [...startedBy(unit, context.toBeHere)]
+  const starting = [unit, ...started.flatMap((name) => context.toBeHere(name) ?? [])]
+  // the claims of a session that is over are forgotten only a moment later
+  if (!starting.every(({ requirements }) => requirements.global)) {
     if (memory.lease === undefined || context.at >= context.fenceAt) return 'there is no session'
     if (memory.fenced.size > 0) return 'what the fence killed is not dead yet'
-    if (memory.claims.get(unit.name)?.hash !== unit.hash) return NO_CLAIM
   }
+  if (!unit.requirements.global && memory.claims.get(unit.name)?.hash !== unit.hash) return NO_CLAIM
   const isBehind = (name: UnitName): boolean => {
     const [other, wanted] = [context.units.find((each) => each.name === name), context.toBeHere(name)]
     if (wanted === undefined || !isLoaded(memory, other, wanted.hash)) return true
     if (obstacleTo(wanted, context, memory)) return true
     return !wanted.requirements.global && memory.claims.get(name)?.hash !== wanted.hash
   }
-  const started = [...startedBy(unit, context.toBeHere)]
   const behind = started.find(isBehind)
   if (behind !== undefined) return `${behind}, which may be started with it, may not run yet`
-  const missing = fileAwaited([unit, ...started.flatMap((name) => context.toBeHere(name) ?? [])], memory, context)
+  const missing = fileAwaited(starting, memory, context)
   return missing && `the file of ${missing}, which it needs, is not there`
 }
 
