@@ -1,11 +1,13 @@
 // A grant ends with the update's success, with its failure, or because its release may not be offered any more. A part of
 // machines-known.ts: the limits of a rollout, safe mode and the stop at a first failure all go by which grants the server has as open.
 
+import { UPDATES_HOST } from '../../machine/topology.ts'
 import { inFlightMs } from '../../machine/tuning.ts'
 import { startOf } from '../../machine/window.ts'
 import type { Instance } from '../../updates/rollout/instance.ts'
 import { clock } from '../history/clock.ts'
 import { lateCalls } from '../history/late-calls.ts'
+import { ranFor } from '../history/stood-still.ts'
 import { traceOf } from '../history/traces.ts'
 import type { View } from '../history/view.ts'
 import { type Counted, held, violated } from '../invariant.ts'
@@ -48,8 +50,8 @@ function whatItDid(
   grantedAt: number,
   { at }: InstanceVersion['event'],
 ): string | undefined {
-  // a server may still be at a request of the boot before
-  const from = grantedAt - inFlightMs(view.tuning)
+  // a server may still be at a request of the boot before, and one that stood still at all that came meanwhile
+  const from = ranFor(view, UPDATES_HOST, inFlightMs(view.tuning), grantedAt)
   if (lateCalls(view, machine, from, at).length > 0) return undefined
   const since = traceOf(view, machine).filter((event) => from <= event.at && event.at <= at)
   if (since.some((event) => event.kind === 'machine.on' && event.disk === 'new')) return undefined
