@@ -45,7 +45,8 @@ export const writtenOnce: Invariant = {
       const before = known.get(event.key)
       const isAgain =
         before?.event.value === event.value &&
-        isCalm(view, event.at - calmMs, event.at) &&
+        // whoever was disturbed since may have waited for long before the next try
+        isCalm(view, Math.min(before.event.at, event.at - calmMs), event.at) &&
         !asked.hasBetween(event.at - callTimeoutMs, event.at) // people may ask for what is so already
       const again = isAgain ? before.again + 1 : 0
       if (again > MOST_AGAIN) {
