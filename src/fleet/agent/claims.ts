@@ -14,7 +14,7 @@ import { fail, type Outcome, type Program, record } from '../../runtime/operatio
 import { type Compare, type KeyValue, type LeaseId, range, type TxnAnswer, txn } from '../../store/contract.ts'
 import { jobKey, lastPresenceKey, presenceKey } from '../registry/keys.ts'
 import type { Snapshot } from '../snapshot.ts'
-import type { UnitName } from '../unit.ts'
+import type { Unit, UnitName } from '../unit.ts'
 import type { Claim } from './memory.ts'
 import type { DesiredUnit } from '../placement/desired.ts'
 
@@ -91,6 +91,10 @@ function guards(claimant: Claimant, { unit, job }: DesiredUnit, snapshot: Snapsh
   })
   return [isSeen(unit.name, job.revision), isTarget(unit.name), ...peers, isPresent(claimant)]
 }
+
+/** Whether the guards for the unit's peers would hold, by this snapshot. */
+export const hasItsPeers = ({ requirements }: Unit, machine: MachineId, { jobs }: Snapshot): boolean =>
+  requirements.peers.every((name) => jobs.get(name)?.unit?.requirements.global || jobs.get(name)?.target === machine)
 
 const isPresent = ({ machine, lease }: Claimant): Compare => ({
   target: 'lease',

@@ -10,6 +10,7 @@ import type { Unit, UnitName } from '../unit.ts'
 import { serialiseUnitFile } from '../unit-file/serialise.ts'
 import { forgetBar } from './barred.ts'
 import { askForClaim } from './claiming.ts'
+import { hasItsPeers } from './claims.ts'
 import { taskFailed } from './failed.ts'
 import { tellFence } from './fence.ts'
 import { NO_CLAIM, whyNoFileYet } from './may-start.ts'
@@ -129,8 +130,11 @@ const OPERATIONS: { readonly [Kind in UnitTask['kind']]: Operation<Kind> } = {
       const job = snapshot.jobs.get(other)
       if (job?.unit?.requirements.global) return desiredOn(snapshot, config.machine).units.get(other)?.unit
       if (job?.target !== config.machine || job.targetState === 'inactive') return undefined
-      // one whose target state cannot be read is left as it is: if its file is here, systemd may start it
-      return job.targetState !== undefined || manager.units().some((unit) => unit.name === other) ? job.unit : undefined
+      if (job.targetState !== undefined) return job.unit
+      // One whose target state cannot be read is left as it is: if its file is here, systemd may start it. But where its peers have
+      // left it gets no claim, however long one waits, and the fence keeps it from starting.
+      const mayRun = job.unit !== undefined && hasItsPeers(job.unit, config.machine, snapshot)
+      return mayRun && manager.units().some((unit) => unit.name === other) ? job.unit : undefined
     }
     const isStarting = (other: UnitName): boolean => manager.isStarting?.(other) === true
     const context = { units: manager.units(), isStarting, at, fenceAt: rules.fenceAt(session, config.tuning), toBeHere }
