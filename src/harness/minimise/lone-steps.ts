@@ -5,7 +5,7 @@ import { isFault, notApplicable, rareSteps } from '../../schedule/kinds.ts'
 import type { Operation, Schedule, When } from '../../schedule/schedule.ts'
 import { FEW_MACHINES } from './cluster.ts'
 import type { Search } from './search.ts'
-import { anyOperation, mostRuns, settingOf, told } from './stories.ts'
+import { anyOperation, mostRuns, onSmallClusters, settingOf } from './stories.ts'
 
 const AT_REST: When = { at: 2_000 }
 
@@ -20,7 +20,7 @@ export const oddLoneSteps = (search: Search): boolean => startOver(search, rare)
 
 function startOver(search: Search, storiesIn: (setting: Schedule) => readonly Schedule[]): boolean {
   const setting = settingOf(search.best)
-  return search.startOver(told(setting, () => [[]]).flatMap(storiesIn), mostRuns(setting))
+  return search.startOver(onSmallClusters({ ...setting, steps: [] }).flatMap(storiesIn), mostRuns(setting))
 }
 
 /** On clusters whose machines are all alike. */

@@ -53,7 +53,7 @@ test('so is a release on a channel that no machine follows', () => {
   expect(schedule.steps).toMatchObject([{ do: 'publish' }])
 })
 
-test('so is one that a machine has to boot into', () => {
+test('so is an unsigned release that a machine has to boot into', () => {
   const boots = (each: Schedule) =>
     says(each, '"behaviour":"unsigned"') && each.topology.machines.some(({ strategy }) => strategy === 'etcd-lock')
   expect(endOf({ channel: 'alpha' }, QUICK_UPDATES, boots).steps).toMatchObject([{ behaviour: 'unsigned' }])

@@ -104,7 +104,7 @@ export function ownStories(search: Search, keepFiles: boolean): void {
 export type Story = readonly Step[]
 
 /** Each story on each small cluster. */
-export const told = (schedule: Schedule, storiesIn: (setting: Schedule) => readonly Story[]): readonly Schedule[] =>
+const told = (schedule: Schedule, storiesIn: (setting: Schedule) => readonly Story[]): readonly Schedule[] =>
   onSmallClusters({ ...schedule, steps: [] }).flatMap((setting) =>
     storiesIn(setting).map((steps) => ({ ...setting, steps })),
   )
