@@ -72,7 +72,9 @@ class Agent {
     const known = new Map(wanted.units)
     for (const name of wanted.unknown) {
       const job = snapshot.jobs.get(name)
-      if (job?.unit && job.target === config.machine && this.here(name))
+      if (!job?.unit || job.target !== config.machine || !this.here(name)) continue
+      // one whose peers have left gets no claim, and nothing may wait for that
+      if (agent.hasItsPeers(job.unit, config.machine, snapshot))
         known.set(name, { unit: job.unit, targetState: 'loaded', job })
     }
     const along = ({ unit }: DesiredUnit): DesiredUnit[] =>

@@ -37,6 +37,11 @@ export const unclaim: typeof claims.unclaim = checked(claims.unclaim, {
   hash: TEXT,
   held: optional(fields({ revision: NUMBER })),
 })
+export const hasItsPeers: typeof claims.hasItsPeers = checked(claims.hasItsPeers, {
+  unit: UNIT,
+  machine: TEXT,
+  snapshot: SNAPSHOT,
+})
 export const startedBy: typeof ties.startedBy = checked(ties.startedBy, { first: FILE, here: FUNCTION })
 
 /** The file, for `manager.load`. */
