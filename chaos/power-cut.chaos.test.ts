@@ -10,6 +10,7 @@ import { cluster } from '../src/schedule/arbitrary.ts'
 import type { Schedule, Step, TriggerEvent } from '../src/schedule/schedule.ts'
 import { dockerWorld } from '../src/worlds/docker/docker-world.ts'
 import { patiently } from './as-expected.ts'
+import { notAssumed } from './not-assumed.ts'
 
 const OLD = '1.0.0'
 const NEW = '1.1.0'
@@ -57,10 +58,10 @@ test.each(trials.map((cuts) => ({ cuts, whats: cuts.map(([what]) => what).join('
       ],
     }
     await using world = dockerWorld()
-    const { judgement, recording } = await runTrial(world, patiently(schedule), reference)
-    const { events } = recording
-    const wrong = [...judgement.invariants.filter(({ verdict }) => verdict.kind !== 'holds'), ...broken(judgement)]
-    expect(wrong).toEqual([])
+    const played = await runTrial(world, patiently(schedule), reference)
+    const { events } = played.recording
+    expect(notAssumed(played)).toEqual([])
+    expect(played.judgement.invariants.filter(({ verdict }) => verdict.kind !== 'holds')).toEqual([])
     expect(events.filter((event) => event.kind === 'step.skipped')).toEqual([])
     for (const machine of updating) {
       const last = events.findLast((event) => event.kind === 'boot.slot' && event.machine === machine)
@@ -71,6 +72,3 @@ test.each(trials.map((cuts) => ({ cuts, whats: cuts.map(([what]) => what).join('
     }
   },
 )
-
-const broken = ({ assumptions }: Awaited<ReturnType<typeof runTrial>>['judgement']) =>
-  assumptions.filter((assumption) => assumption.broken)
