@@ -4,7 +4,7 @@
 import type { Task } from './task.ts'
 
 export interface Timers {
-  /** Milliseconds since the run began. */
+  /** Whole milliseconds since the run began. */
   now(): number
   /** Calls `kernel.expire(task, epoch)` when the clock reaches `at`. Stale wake-ups are harmless. */
   wakeAt(at: number, task: Task<unknown>, epoch: number): void

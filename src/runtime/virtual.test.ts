@@ -26,6 +26,14 @@ runtimeContract('virtual', () => {
   }
 })
 
+test('a call back for part of a millisecond comes at its end', () => {
+  const { timers } = virtualRunner()
+  const called: number[] = []
+  timers.callAt(2.25, () => called.push(timers.now()))
+  timers.advance(10)
+  expect(called).toEqual([3])
+})
+
 test('the queue is ordered by (time, sequence), whatever is asked for and whenever', () => {
   fc.assert(
     fc.property(fc.array(fc.tuple(fc.nat(20), fc.nat(20))), (asked) => {
@@ -84,7 +92,7 @@ describe('a program that keeps it from moving on', () => {
     for (;;) yield* now()
   }
   function* naps(): Program<void> {
-    for (;;) yield* sleep(1e-6)
+    for (;;) yield* sleep(0)
   }
   function* passes(from: Mailbox<void>, to: Mailbox<void>): Program<void> {
     for (;;) {

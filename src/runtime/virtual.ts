@@ -1,4 +1,5 @@
-// The virtual runner: the clock jumps from one due entry to the next, and nothing waits.
+// The virtual runner: the clock jumps from one due entry to the next, and nothing waits. It shows whole milliseconds, as the live one
+// does: part of one that any program waited for would get into the times of all others, and into what they store.
 
 import { type Callback, DueQueue } from './due-queue.ts'
 import { Kernel } from './kernel.ts'
@@ -21,12 +22,12 @@ export class VirtualTimers implements Timers {
   }
 
   wakeAt(at: number, task: Task<unknown>, epoch: number): void {
-    this.#queue.push(at, task, epoch)
+    this.#queue.push(Math.ceil(at), task, epoch)
   }
 
   /** Calls back when the clock reaches `at`: for the world's own machinery, which is not a program. */
   callAt(at: number, callback: Callback): void {
-    this.#queue.push(at < this.#now ? this.#now : at, callback, 0)
+    this.#queue.push(at < this.#now ? this.#now : Math.ceil(at), callback, 0)
   }
 
   /** Takes the place in the queue that a callback would have, for something that need not be called back for now. */

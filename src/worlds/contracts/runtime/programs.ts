@@ -1,6 +1,7 @@
 // What a program may rely on by itself: time, chance, calls and records.
 
 import { expect } from '@jest/globals'
+import { Mailbox } from '../../../runtime/mailbox.ts'
 import {
   cancel,
   join,
@@ -8,6 +9,7 @@ import {
   ok,
   type Outcome,
   random,
+  receive,
   record,
   sleep,
   sleepUntil,
@@ -23,6 +25,17 @@ export function programPromises(trial: Trial): void {
       return (yield* now()) - before
     })
     expect(value).toBeGreaterThanOrEqual(TICK)
+  })
+
+  trial('the clock shows whole milliseconds, and a wait for part of one ends with it', async (bench) => {
+    const waited = await bench.run(function* () {
+      const before = yield* now()
+      yield* sleep(TICK + 0.25)
+      const between = yield* now()
+      yield* receive(new Mailbox(), TICK + 0.25)
+      return [between - before, (yield* now()) - between]
+    })
+    expect(waited).toEqual([TICK + 1, TICK + 1])
   })
 
   trial('sleepers wake in the order of their times, and ties in the order of asking', async (bench) => {
