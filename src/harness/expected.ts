@@ -34,6 +34,9 @@ export function expectedOf({ topology, steps, expect }: Schedule): Expected {
     releases: byNumber(steps, (step) => askedOfReleases(step, steps)),
     locks: byNumber(steps, (step) => askedOfLock(step, topology)),
     hungServers: byNumber(steps, hungServer),
+    crashedEngines: byNumber(steps, (step) =>
+      step.do === 'crash-daemon' && step.daemon === 'update engine' ? step.machine : undefined,
+    ),
     outages: byNumber(steps, takenOut),
     slowWatches: byNumber(steps, (step) => (step.do === 'slow-watches' ? step.machine : undefined)),
     delaysMs: byNumber(steps, delayMs),

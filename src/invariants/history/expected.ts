@@ -105,6 +105,8 @@ export interface Expected {
   readonly locks: ReadonlyMap<number, AskedOfLock>
   /** The server that a step makes stand still, by the step's number. Of machines the world tells that. */
   readonly hungServers: ReadonlyMap<number, MachineId>
+  /** The machine whose update engine a step crashes, by the step's number. */
+  readonly crashedEngines: ReadonlyMap<number, MachineId>
   /** What a step takes out of the cluster, by the step's number. */
   readonly outages: ReadonlyMap<number, TakenOut>
   /** The machine whose watches a step slows, by the step's number. */
@@ -142,6 +144,7 @@ export const NOTHING_EXPECTED: Expected = {
   releases: new Map(),
   locks: new Map(),
   hungServers: new Map(),
+  crashedEngines: new Map(),
   outages: new Map(),
   slowWatches: new Map(),
   delaysMs: new Map(),

@@ -25,10 +25,11 @@ const refuse = (story: Story, times = 1): Story => {
   return story
 }
 
+const RELEASE = { do: 'publish', version: '2.0.0', channel: 'alpha', when: { at: 0 } } as const
+
 const published = (behaviour?: Behaviour) => {
   const story = offered()
-  const publish = { do: 'publish', version: '2.0.0', channel: 'alpha', behaviour, when: { at: 0 } } as const
-  story.setting = { ...story.setting, steps: [publish] } as typeof story.setting
+  story.setting = { ...story.setting, steps: [{ ...RELEASE, behaviour }] } as typeof story.setting
   return story
 }
 
@@ -136,6 +137,28 @@ describe('downloads-back-off', () => {
         /declined it still at .*: it backs off\.$/,
       )
     })
+  })
+
+  describe.each(['reboot', 'crash'])('of an engine that is started anew by a %s, and begins its wait again', (how) => {
+    const declinedAfter = (ms: number, restarted = 'm0') => {
+      const story = refuse(published().checked('m0', 'update', '2.0.0')).wait(10_000)
+      if (how === 'reboot') story.reboot(restarted).start(restarted, 'a', '1.0.0')
+      else {
+        const crash = { do: 'crash-daemon', machine: restarted, daemon: 'update engine', forMs: 1 } as const
+        const steps = [RELEASE, { when: { at: 0 }, ...crash }]
+        story.setting = { ...story.setting, steps } as typeof story.setting
+        story.say('conductor', { kind: 'step.mended', step: 2, does: 'the engine runs' })
+      }
+      const checked = { kind: 'update.checked', machine: 'm0', track: 'alpha', result: 'update' } as const
+      story.wait(ms).tell('m0', { ...checked, version: '2.0.0', why: 'it backs off' })
+      return about(story.judged(), 'downloads-back-off')?.kind
+    }
+
+    test('holds for as long as that wait may be', () => {
+      expect([declinedAfter(1_800), declinedAfter(2_000)]).toEqual(['holds', 'violated'])
+    })
+
+    test('says nothing of another machine', () => expect(declinedAfter(0, 'm1')).toBe('violated'))
   })
 })
 

@@ -1,8 +1,9 @@
 // The wait after a failed download is no longer than its back-off has it. A part of downloads-back-off.ts: `updates-arrive` has to
 // allow for the longest wait, so it says nothing of a machine that waits that long after one mishap.
 
-import type { EventOf } from '../../history/event.ts'
+import type { EventOf, MachineId } from '../../history/event.ts'
 import { clock } from '../history/clock.ts'
+import { eventsAmong } from '../history/kinds.ts'
 import { stoodStill } from '../history/stood-still.ts'
 import { traceOf } from '../history/traces.ts'
 import type { View } from '../history/view.ts'
@@ -22,7 +23,7 @@ export function putOffTooLong(view: View, failed: Failed, waitMs: number): Viola
   const { machine, version } = failed
   if (!view.expected.sound.has(version)) return undefined
   let tries = 0
-  // The wait goes by the wall clock. One that is set back makes it longer by as much, up to the longest wait from then on.
+  // The wait may go by the wall clock. One that is set back makes it longer by as much, up to the longest wait from then on.
   let [skewMs, furthestAheadMs] = [0, 0]
   let declinesSince: number | undefined
   for (const event of traceOf(view, machine)) {
@@ -41,8 +42,10 @@ export function putOffTooLong(view: View, failed: Failed, waitMs: number): Viola
       continue
     }
     if (at < failed.at) continue
-    declinesSince ??= at
-    const byTries = failed.at + waitsAfter(Math.max(1, tries)) * waitMs + furthestAheadMs - skewMs
+    // an engine that goes by `now()` cannot know how long it had waited before it was started
+    const from = Math.max(failed.at, engineStartedAt(view, machine, at))
+    declinesSince = Math.max(declinesSince ?? at, from)
+    const byTries = from + waitsAfter(Math.max(1, tries)) * waitMs + furthestAheadMs - skewMs
     // one wait more is for the spread
     const dueAt = Math.min(byTries, declinesSince + LONGEST * waitMs) + waitMs + view.tuning.callTimeoutMs
     if (at <= dueAt || stoodStill(view, machine, failed.at, at)) continue
@@ -50,4 +53,13 @@ export function putOffTooLong(view: View, failed: Failed, waitMs: number): Viola
     return { says, at, events: [failed.id, id] }
   }
   return undefined
+}
+
+/** When the engine that runs at `at` was started: with its machine, or after a crash. */
+function engineStartedAt(view: View, machine: MachineId, at: number): number {
+  const start = eventsAmong(view, 'boot.started', 'step.mended').findLast(
+    (event) =>
+      event.at <= at && ('step' in event ? view.expected.crashedEngines.get(event.step) : event.machine) === machine,
+  )
+  return start?.at ?? 0
 }
