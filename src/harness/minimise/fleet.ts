@@ -5,7 +5,7 @@ import { hasFleet, type MachineSpec } from '../../machine/topology.ts'
 import { notApplicable, simplerSteps } from '../../schedule/kinds.ts'
 import type { Schedule, Step } from '../../schedule/schedule.ts'
 import { unitsNamedIn } from '../../schedule/with-units.ts'
-import { onPlainClusters } from './cluster.ts'
+import { FEW_MACHINES, onPlainClusters } from './cluster.ts'
 import {
   CHANGED_FILE,
   ODD_FILES,
@@ -47,7 +47,10 @@ function withItsEngine(machine: MachineSpec): MachineSpec {
   return { ...machine, fleet }
 }
 
-/** No unit asks for metadata or a machine, on a plain cluster: that was often only a way to have few machines to choose from. */
+/**
+ * No unit asks for metadata or a machine, on a plain cluster: that was often only a way to have few machines to choose from. Steps that
+ * set metadata may go with it, even if it takes another machine to move a unit then.
+ */
 export function runningAnywhere(search: Search): void {
   const { best } = search
   const steps = best.steps.map((step) =>
@@ -56,7 +59,10 @@ export function runningAnywhere(search: Search): void {
       : step,
   )
   if (JSON.stringify(steps) === JSON.stringify(best.steps)) return
-  onPlainClusters({ ...best, steps }).some((candidate) => search.try(candidate))
+  const unset = { ...best, steps: steps.filter((step) => step.do !== 'set-metadata') }
+  const mostMachines = Math.max(FEW_MACHINES, best.topology.machines.length)
+  const others = [...onPlainClusters(unset, mostMachines), ...onPlainClusters({ ...best, steps })]
+  others.some((candidate) => search.try(candidate))
 }
 
 export const bringsUnit = (step: Step): step is Step & { readonly unit: string; readonly file: string } =>

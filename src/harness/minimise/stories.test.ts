@@ -85,6 +85,23 @@ test('a unit asks for no machine where a cluster of one will do', () => {
   expect(schedule.steps).toMatchObject([{ file }])
 })
 
+test('metadata is no longer set where a second machine moves the unit as well', () => {
+  const file = PLAIN_FILE.replace('app', 'app --port 80')
+  const steps: Step[] = [
+    { ...AT_ONCE, do: 'load-unit', machine: 'm0', unit: 'a.service', file: saying(file, 'MachineMetadata=zone=a') },
+    { when: { at: 1_000 }, do: 'set-metadata', machine: 'm0', key: 'zone', value: 'b' },
+  ]
+  const find = findOf({ fleet: { metadata: { zone: 'a' } } }, fleetTimes(QUICK), steps)
+  const moves = (each: Schedule) =>
+    says(each, 'MachineMetadata') ? says(each, 'set-metadata') : each.topology.machines.length > 1
+  const { schedule } = minimise(
+    { ...find, topology: { machines: find.topology.machines.slice(0, 1) } },
+    (each) => says(each, 'load-unit') && says(each, '--port 80') && moves(each),
+    { keepTopology: false },
+  )
+  expect(schedule).toMatchObject({ steps: [{ do: 'load-unit', file }], topology: { machines: [{}, {}] } })
+})
+
 test('a find that hangs on its seed gives way to a longer one that does not', () => {
   const find = { ...findOf({}, QUICK, HANGS.slice(0, 2)), seed: 4_711 }
   const hangs = ({ steps }: Schedule) => steps.filter((step) => step.do === 'hang').length
