@@ -2,7 +2,10 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { fileURLToPath } from 'node:url'
 import { expect, jest, test } from '@jest/globals'
-import { Interrupt } from './interrupt.ts'
+
+const leaveSweeper = jest.fn()
+jest.unstable_mockModule('./sweeper.ts', () => ({ leaveSweeper }))
+const { Interrupt } = await import('./interrupt.ts')
 
 const main = fileURLToPath(new URL('main.ts', import.meta.url))
 
@@ -16,6 +19,20 @@ test('a signal that is passed on a second time does not mean: out at once', () =
   process.emit('SIGTERM', 'SIGTERM')
   process.emit('SIGTERM', 'SIGTERM')
   expect([interrupt.signal.aborted, exit.mock.calls]).toEqual([true, []])
+})
+
+test.each([
+  [{ makesContainers: true }, 1],
+  [{}, 0],
+])('a second signal ends a command with %j at once, and leaves %i sweepers', (options, sweepers) => {
+  leaveSweeper.mockClear()
+  using _said = jest.spyOn(process.stderr, 'write').mockReturnValue(true)
+  using exit = jest.spyOn(process, 'exit').mockReturnValue(undefined as never)
+  using _interrupt = new Interrupt(options)
+  process.emit('SIGINT', 'SIGINT')
+  process.emit('SIGTERM', 'SIGTERM')
+  expect(exit.mock.calls).toEqual([[130]])
+  expect(leaveSweeper).toHaveBeenCalledTimes(sweepers)
 })
 
 test.each([

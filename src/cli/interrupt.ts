@@ -1,5 +1,5 @@
 // Ctrl-C, and the other signals that ask a program to end. The first one aborts what is under way, which then cleans up. The
-// second one ends the process at once, and another process removes what is left.
+// second one ends the process at once, and another process removes the containers that are left.
 
 import { EXIT } from './exit.ts'
 import { leaveSweeper } from './sweeper.ts'
@@ -13,6 +13,11 @@ const ECHO_MS = 500
 
 type Signal = (typeof SIGNALS)[number]
 
+interface InterruptOptions {
+  /** Absent: there is nothing to sweep, and maybe no engine, for which a sweeper would wait ten minutes. */
+  readonly makesContainers?: boolean
+}
+
 /** Aborts at the first of these signals; disposing of it stops handling them. */
 export class Interrupt implements Disposable {
   readonly #controller = new AbortController()
@@ -20,7 +25,10 @@ export class Interrupt implements Disposable {
   /** The first signal other than SIGHUP. A closed terminal may send several SIGHUPs: they do not mean that a user insists. */
   #asked: { readonly signal: Signal; readonly at: number } | undefined
 
-  constructor() {
+  readonly #makesContainers: boolean
+
+  constructor({ makesContainers = false }: InterruptOptions = {}) {
+    this.#makesContainers = makesContainers
     for (const signal of SIGNALS) process.on(signal, this.#listener)
   }
 
@@ -42,7 +50,7 @@ export class Interrupt implements Disposable {
       this.#controller.abort(new Interrupted())
     }
     if (!again) return
-    leaveSweeper()
+    if (this.#makesContainers) leaveSweeper()
     process.exit(EXIT.interrupted)
   }
 }

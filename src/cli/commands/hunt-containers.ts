@@ -42,7 +42,7 @@ export async function huntContainersCommand(
   const startedAt = new Date()
   const id = runId({ startedAt, world: 'docker', called: 'hunt-services' })
   using directory = new ContainerDirectory(options.out ?? `reports/runs/${id}`)
-  using interrupt = new Interrupt()
+  using interrupt = new Interrupt({ makesContainers: true })
   const { signal } = interrupt
   const json = options.json === true
   if (!json) print(`${paint.dim('seed')}     ${seed}`)

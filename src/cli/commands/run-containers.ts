@@ -92,7 +92,7 @@ async function play(
   const id = runId({ startedAt, world: 'docker', called: schedule.name ?? 'services' })
   using directory = new ContainerDirectory(options.out ?? `reports/runs/${id}`, schedule)
   directory.keep(schedule)
-  using interrupt = new Interrupt()
+  using interrupt = new Interrupt({ makesContainers: true })
   const json = options.json === true
   const line = progress('starting the services', json)
   try {

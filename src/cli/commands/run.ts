@@ -82,7 +82,7 @@ export async function runSchedule(
   tuneForTrials()
   const platform = await loadPlatform(platformPath)
   for (const why of await untriedOf(platform, [schedule])) notice('untried', why)
-  using interrupt = new Interrupt()
+  using interrupt = new Interrupt({ makesContainers: world === 'docker' })
   const line = progress(`running ${called} in ${world}`, options.json === true)
   const logs = new Map<string, readonly string[]>()
   try {

@@ -56,7 +56,7 @@ export async function upCommand(options: UpOptions): Promise<ExitCode> {
   if (shut !== undefined) mind(shut)
   const orders = new Orders()
   for (const step of first) orders.add(step)
-  using interrupt = new Interrupt()
+  using interrupt = new Interrupt({ makesContainers: true })
   const line = progress('bringing the cluster up', false)
   let addresses: Addresses = { machines: [] }
   await using ports = new UpPorts(() => addresses)
