@@ -39,6 +39,14 @@ test('a longer end has to be no longer than that of the find', () => {
   expect(shrunk(4).steps).toEqual([HANG, HANG, HANG])
 })
 
+test('a find that is no shorter is not polished', () => {
+  const late = times(20, { ...HANG, when: { at: 4_711 } })
+  const trials: Schedule[] = []
+  const fails = (each: Schedule) => trials.push(each) > 0 && (hangs(each) >= 3 || limits(each) >= 3)
+  minimise(late, fails, { keepTopology: false, commonFirst: true, firstFind: () => times(9, LIMIT) })
+  expect(trials.findLast((each) => hangs(each) >= 3)?.steps).toEqual(late.steps.slice(0, 3))
+})
+
 test('without a common beginning the find is shrunk', () =>
   expect(shrunk(2, () => ({ firstFind: () => undefined })).steps).toEqual([HANG, HANG, HANG]))
 

@@ -139,7 +139,7 @@ export function minimise(
   const common = keepFiles ? undefined : fromCommonBeginning(own, (like) => firstFind(like, find), stages)
   const isWhole = common?.spent === false
   givesWay = false
-  if (!isWhole || common.best.steps.length > SHORT_ENOUGH || hangsOnSeed(common.best)) find.shrink()
+  if (!isWhole || hangsOnSeed(common.best) || dropsBelow(own, common.best.steps.length)) find.shrink()
   if (common && isNoWorse(common, own, isWhole)) return endOf(common)
   ownStories(own, keepFiles)
   exhaust(own, [...stages, ...shortening(keepFiles), ...MEETING, byDetours(stages, plainer(keepFiles))])
@@ -176,6 +176,13 @@ function onCalmDay(own: Search, stages: readonly Stage[]): Search | undefined {
   return isNoWorse(calm, own) ? calm : undefined
 }
 
+/** Whether the find can do with fewer steps than that. Only then is it taken, so until then it is not polished. */
+function dropsBelow(own: Search, steps: number): boolean {
+  if (steps <= SHORT_ENOUGH) return false
+  exhaust(own, DROPPING)
+  return own.best.steps.length < steps
+}
+
 /** @param isWhole false: it was cut short, and has ended where no other search would */
 function isNoWorse(common: Search, own: Search, isWhole = !common.spent): boolean {
   if (isSimpler(common.best, own.best)) return true // even with more steps, where the find hangs on its seed
@@ -196,6 +203,8 @@ function getsFurther(search: Search, stage: Stage): boolean {
   return search.best !== before
 }
 
+const plainSeed: Pass = (search) => search.trySeeds()
+
 function stagesFor(keepTopology: boolean, keepFiles: boolean): readonly Stage[] {
   const ofCluster = (...passes: Stage) => (keepTopology ? [] : passes)
   const ofFiles = (...passes: Stage) => (keepFiles ? [] : ofCluster(...passes))
@@ -205,7 +214,7 @@ function stagesFor(keepTopology: boolean, keepFiles: boolean): readonly Stage[] 
       // each of these takes few trials, and may take hours of polling out of all that follow
       ...ofCluster(withoutWindows, plainFleet, plainChannels, plainTuning, usualTimes),
       dropChunks,
-      (search) => search.trySeeds(),
+      plainSeed,
       ...ofCluster(withoutPromotions, plainWindows, smallCluster),
     ],
     [
@@ -233,6 +242,24 @@ function stagesFor(keepTopology: boolean, keepFiles: boolean): readonly Stage[] 
     ],
   ]
 }
+
+/** The passes that take something away. */
+const DROPPING: readonly Stage[] = [
+  [
+    dropIdle,
+    withoutWindows,
+    plainFleet,
+    plainChannels,
+    plainTuning,
+    usualTimes,
+    dropChunks,
+    plainSeed,
+    withoutPromotions,
+    smallCluster,
+  ],
+  [unitsFirst, dropSingles, configuredAlready, onePromotion, dropMachines, runningAnywhere],
+  [onlyWaits, askedLater, dropCauses, oneOrder, dropPairs],
+]
 
 const whereFew =
   (pass: Pass, most = FEW_STEPS): Pass =>
