@@ -139,7 +139,7 @@ export function minimise(
   const common = keepFiles ? undefined : fromCommonBeginning(own, (like) => firstFind(like, find), stages)
   const isWhole = common?.spent === false
   givesWay = false
-  if (!isWhole || hangsOnSeed(common.best) || dropsBelow(own, common.best.steps.length)) find.shrink()
+  if (!isWhole || hangsOnSeed(common.best) || dropsBelow(own, common.best.steps.length, stages)) find.shrink()
   if (common && isNoWorse(common, own, isWhole)) return endOf(common)
   ownStories(own, keepFiles)
   exhaust(own, [...stages, ...shortening(keepFiles), ...MEETING, byDetours(stages, plainer(keepFiles))])
@@ -177,9 +177,9 @@ function onCalmDay(own: Search, stages: readonly Stage[]): Search | undefined {
 }
 
 /** Whether the find can do with fewer steps than that. Only then is it taken, so until then it is not polished. */
-function dropsBelow(own: Search, steps: number): boolean {
+function dropsBelow(own: Search, steps: number, stages: readonly Stage[]): boolean {
   if (steps <= SHORT_ENOUGH) return false
-  exhaust(own, DROPPING)
+  exhaust(own, dropping(stages))
   return own.best.steps.length < steps
 }
 
@@ -203,8 +203,6 @@ function getsFurther(search: Search, stage: Stage): boolean {
   return search.best !== before
 }
 
-const plainSeed: Pass = (search) => search.trySeeds()
-
 function stagesFor(keepTopology: boolean, keepFiles: boolean): readonly Stage[] {
   const ofCluster = (...passes: Stage) => (keepTopology ? [] : passes)
   const ofFiles = (...passes: Stage) => (keepFiles ? [] : ofCluster(...passes))
@@ -214,7 +212,7 @@ function stagesFor(keepTopology: boolean, keepFiles: boolean): readonly Stage[] 
       // each of these takes few trials, and may take hours of polling out of all that follow
       ...ofCluster(withoutWindows, plainFleet, plainChannels, plainTuning, usualTimes),
       dropChunks,
-      plainSeed,
+      (search) => search.trySeeds(),
       ...ofCluster(withoutPromotions, plainWindows, smallCluster),
     ],
     [
@@ -243,20 +241,9 @@ function stagesFor(keepTopology: boolean, keepFiles: boolean): readonly Stage[] 
   ]
 }
 
-/** The passes that take something away. */
-const DROPPING: readonly Stage[] = [
-  [
-    dropIdle,
-    withoutWindows,
-    plainFleet,
-    plainChannels,
-    plainTuning,
-    usualTimes,
-    dropChunks,
-    plainSeed,
-    withoutPromotions,
-    smallCluster,
-  ],
+/** The passes that take something away: of the first stage, all but one. */
+const dropping = ([first = []]: readonly Stage[]): readonly Stage[] => [
+  first.filter((pass) => pass !== plainWindows),
   [unitsFirst, dropSingles, configuredAlready, onePromotion, dropMachines, runningAnywhere],
   [onlyWaits, askedLater, dropCauses, oneOrder, dropPairs],
 ]
