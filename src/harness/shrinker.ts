@@ -17,7 +17,7 @@ import { broughtFile } from './expected.ts'
 import { Flood, mostEventsOf, recordAtMost } from './flood.ts'
 import { isBroken, judge, type OwnPromises, violatedBy } from './judge.ts'
 import { bringsUnit } from './minimise/fleet.ts'
-import { type FindSoFar, minimise, type Minimised, type MinimiseOptions } from './minimise/minimise.ts'
+import { type Clusters, type FindSoFar, minimise, type Minimised, type MinimiseOptions } from './minimise/minimise.ts'
 import { runTrialNow, standsStill, type Tried } from './trial.ts'
 
 export interface ShrinkerOptions extends OwnPromises, Pick<ScheduleOptions, 'limits' | 'without'> {
@@ -80,7 +80,7 @@ export class Shrinker {
       leastMembers: this.#invariant === etcdQuorum.id ? 3 : 1,
       history: () => this.#failed.recording.events,
       brokeAt: () => this.#brokeAt(),
-      firstFind: (smallest, find) => this.#firstFind(smallest, find),
+      firstFind: (smallest, find, clusters) => this.#firstFind(smallest, find, clusters),
       commonFirst: !this.#mayEndEarly(),
       stop: (smallest) => isSmallEnough?.(smallest) === true || this.#isOver(),
       isHalfSpent: () => this.#events > MOST_EVENTS / 2,
@@ -89,8 +89,8 @@ export class Shrinker {
   }
 
   /** The promise alone would not do here: a common bug would take the place of every rare one that breaks the same. */
-  #firstFind(like: Schedule, find: FindSoFar): Schedule | undefined {
-    for (const other of commonBeginnings(like, this.#options.platform)) {
+  #firstFind(like: Schedule, find: FindSoFar, clusters: Clusters): Schedule | undefined {
+    for (const other of commonBeginnings(like, this.#options.platform, clusters)) {
       if (find.isSpent()) break
       this.#draws++
       if (!this.#fails(other)) continue

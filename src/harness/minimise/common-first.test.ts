@@ -58,3 +58,21 @@ test('looking for one leaves half of the runs to the find', () => {
   })
   expect(shrunk(2, budget).steps).toEqual([HANG, HANG, HANG])
 })
+
+/** Where another find was looked for, of a bug that takes three hangs on so many machines. */
+function lookedAt(leastMachines: number) {
+  const asked: string[] = []
+  const larger = { ...times(3, LIMIT), topology: cluster({ both: 5 }) }
+  const fails = (each: Schedule) => each.topology.machines.length >= leastMachines && hangs(each) + limits(each) >= 3
+  const { schedule } = minimise({ ...times(20, HANG), topology: cluster({ both: 7 }) }, fails, {
+    ...{ keepTopology: false, commonFirst: true },
+    firstFind: (_, __, clusters) => (asked.push(clusters) && clusters === 'larger' ? larger : undefined),
+  })
+  return { asked, steps: schedule.steps, machines: schedule.topology.machines.length }
+}
+
+test('a bug that no small cluster shows has its common beginning on a larger one', () =>
+  expect(lookedAt(4)).toEqual({ asked: ['small', 'larger'], steps: [LIMIT, LIMIT, LIMIT], machines: 4 }))
+
+test('a find that fits a small cluster is not looked for on larger ones', () =>
+  expect(lookedAt(3)).toEqual({ asked: ['small'], steps: [HANG, HANG, HANG], machines: 3 }))

@@ -11,6 +11,7 @@ import type { Event } from '../../history/event.ts'
 import { type Schedule, scheduleSchema } from '../../schedule/schedule.ts'
 import {
   dropMachines,
+  FEW_MACHINES,
   otherPlaces,
   plainCluster,
   plainMachines,
@@ -70,13 +71,18 @@ export interface MinimiseOptions {
    * Another failing schedule with the bug of this one, the same however this one came about. It is shrunk too, and handed over unless
    * the find's own end is simpler and has fewer steps. Not asked where the cluster or the files are somebody's own.
    */
-  readonly firstFind?: (smallest: Schedule, find: FindSoFar) => Schedule | undefined
+  readonly firstFind?: FirstFind
   /**
    * True: that search comes first, and where it ends in two steps or fewer the find is not shrunk at all. That takes less time, but an
    * early stop may leave the find as it was drawn.
    */
   readonly commonFirst?: boolean
 }
+
+type FirstFind = (smallest: Schedule, find: FindSoFar, clusters: Clusters) => Schedule | undefined
+
+/** Where another find is looked for. Larger clusters are only for a bug that no small one has shown. */
+export type Clusters = 'small' | 'larger'
 
 /** For whoever looks for another find of the same bug. */
 export interface FindSoFar {
@@ -136,7 +142,8 @@ export function minimise(
     if (calm === undefined) exhaust(own, [byDetours(stages)])
     return endOf(calm ?? own)
   }
-  const common = keepFiles ? undefined : fromCommonBeginning(own, (like) => firstFind(like, find), stages)
+  const begun = keepFiles ? undefined : commonBeginning(own, find, firstFind)
+  const common = begun && toCommonEnd(begun, stages)
   const isWhole = common?.spent === false
   givesWay = false
   if (!isWhole || hangsOnSeed(common.best) || dropsBelow(own, common.best.steps.length, stages)) find.shrink()
@@ -146,19 +153,23 @@ export function minimise(
   return endOf(own)
 }
 
-/** A search to its end that begins where that of any other find of the bug would; undefined: there is no such beginning. */
-function fromCommonBeginning(
-  own: Search,
-  firstFind: (like: Schedule) => Schedule | undefined,
-  stages: readonly Stage[],
-): Search | undefined {
-  let search = own.from(own.best)
-  if (!storiesOfOne(search) && !loneSteps(search)) {
-    // these try several things at once, and so show a bug sooner than stories of two steps do
-    const first = own.spent ? undefined : firstFind(own.best)
-    if (first) search = own.from(first)
-    else if (!oddLoneSteps(search) && !storiesOfTwo(search)) return undefined
+/** A search that begins where that of any other find of the bug would; undefined: there is no such beginning. */
+function commonBeginning(own: Search, find: FindSoFar, firstFind: FirstFind): Search | undefined {
+  const fromFirstFind = (clusters: Clusters): Search | undefined => {
+    const first = own.spent ? undefined : firstFind(own.best, find, clusters)
+    return first && own.from(first)
   }
+  const told = own.from(own.best)
+  if (storiesOfOne(told) || loneSteps(told)) return told
+  // these try several things at once, and so show a bug sooner than stories of two steps do
+  const drawn = fromFirstFind('small')
+  if (drawn) return drawn
+  if (oddLoneSteps(told) || storiesOfTwo(told)) return told
+  find.shrink()
+  return own.best.topology.machines.length > FEW_MACHINES ? fromFirstFind('larger') : undefined
+}
+
+function toCommonEnd(search: Search, stages: readonly Stage[]): Search {
   exhaust(search, stages)
   if (!search.spent) smallerStories(search)
   exhaust(search, [...stages, ...shortening(false)])
