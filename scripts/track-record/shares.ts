@@ -5,6 +5,7 @@ import { availableParallelism } from 'node:os'
 import { text } from 'node:stream/consumers'
 import { seededBugs } from '../../platforms/seeded-bugs/index.ts'
 import type { SeededBug } from '../../platforms/seeded-bugs/seeded-bug.ts'
+import { tuneForAllCores } from '../../src/v8/flags.ts'
 
 type Measure<T> = (bug: SeededBug) => T | Promise<T>
 
@@ -31,6 +32,7 @@ async function printShare<T>(
   share: number,
   of: number,
 ): Promise<never> {
+  tuneForAllCores() // as a hunt on all cores does
   const measured: [number, T][] = []
   for (const [index, bug] of bugs.entries()) if (index % of === share) measured.push([index, await measure(bug)])
   await new Promise((written) => process.stdout.write(JSON.stringify(measured), written))
