@@ -19,6 +19,7 @@ export interface LeaveGarbage {
 }
 
 const GARBAGE = ['', '{', 'null', '[]', '{"ID":7,"Name":7}', '\uFFFD'] as const
+const NAMES = ['stray', 'stray.service', 'stray@1.service']
 
 export const leaveGarbageAction: Action<LeaveGarbage> = {
   do: 'leave-garbage',
@@ -38,7 +39,7 @@ export const leaveGarbageAction: Action<LeaveGarbage> = {
       ? fc.record({
           do: fc.constant('leave-garbage' as const),
           record: fc.constantFrom('unit' as const, 'machine' as const),
-          name: fc.constantFrom('stray', 'stray.service', 'stray@1.service'),
+          name: fc.constantFrom(...NAMES),
           garbage: fc.constantFrom(...GARBAGE),
         })
       : undefined,
@@ -46,6 +47,7 @@ export const leaveGarbageAction: Action<LeaveGarbage> = {
     `a broken client leaves ${JSON.stringify(garbage)} as the record of a ${record} ${name}`,
   notApplicable: (_, topology) => noFleet(topology),
   rare: true,
+  simpler: (step) => [...NAMES.map((name) => ({ ...step, name })), ...GARBAGE.map((garbage) => ({ ...step, garbage }))],
   *apply({ record, name, garbage }) {
     const made = yield* record === 'unit' ? createUnreadable(name, garbage) : createUnreadableMachine(name, garbage)
     if (made.kind !== 'ok') return { outcome: made.kind, detail: made.reason }

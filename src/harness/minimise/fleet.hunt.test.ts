@@ -235,6 +235,16 @@ describe('minimise, of units that conflict', () => {
   })
 })
 
+test.each([
+  ['leave-garbage', { record: 'unit', name: 'stray@1.service', garbage: '[]' }, { name: 'stray', garbage: '' }],
+  ['set-metadata', { machine: 'm0', key: 'zone', value: null }, { value: 'a' }],
+])('%s ends with the first values that will do', (kind, fields, ends) => {
+  const [some] = fc.sample(drawn, { seed: 3, numRuns: 1 })
+  const find = { ...some!, steps: [{ when: { at: 0 }, do: kind, ...fields } as Step] }
+  const { schedule } = minimise(find, (each) => count(each, kind) === 1, { keepTopology: false })
+  expect(schedule.steps).toMatchObject([ends])
+})
+
 describe('simpler unit files', () => {
   const when = { at: 0 }
 
