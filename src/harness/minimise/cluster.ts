@@ -237,7 +237,7 @@ const PACES: readonly ((tuning: Tuning) => number)[] = [
 ]
 
 export const quickFor = (topology: Topology): Tuning => timesFor(topology, QUICK, QUICK_UPDATES)
-const realisticFor = (topology: Topology): Tuning => timesFor(topology, REALISTIC, REALISTIC_UPDATES)
+export const realisticFor = (topology: Topology): Tuning => timesFor(topology, REALISTIC, REALISTIC_UPDATES)
 
 /** The times of one pace, with all that the cluster needs. */
 function timesFor(topology: Topology, plain: Tuning, updating: Tuning): Tuning {

@@ -21,6 +21,7 @@ import {
 } from './cluster.ts'
 import { detoursFrom } from './detours.ts'
 import { expectingAs, otherFiles, otherWayRound, plainFleet, plainUnits, unitsFirst, runningAnywhere } from './fleet.ts'
+import { closeGaps } from './gaps.ts'
 import { dropCauses, dropIdle, onlyWaits } from './history.ts'
 import { loneSteps, oddLoneSteps } from './lone-steps.ts'
 import {
@@ -246,6 +247,7 @@ function stagesFor(keepTopology: boolean, keepFiles: boolean): readonly Stage[] 
       oneOrder,
       otherOrders,
       dropPairs,
+      closeGaps,
       ...ofCluster(plainCluster, otherPlaces, plainStorm),
       ...ofFiles(otherFiles, otherWayRound),
     ],

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals'
 import type { Event } from '../../history/event.ts'
-import { QUICK } from '../../machine/tuning.ts'
+import { QUICK, REALISTIC } from '../../machine/tuning.ts'
 import { cluster } from '../../schedule/arbitrary.ts'
 import type { Schedule } from '../../schedule/schedule.ts'
 import { minimise } from './minimise.ts'
@@ -22,6 +22,15 @@ function shrunkStormMs(stormMs: number, keepTopology: boolean): number {
 test.each([83_400, 120_000])('a storm of %d ms that has to be long ends at the same round time', (stormMs) => {
   expect(shrunkStormMs(stormMs, false)).toBe(70_000)
 })
+
+test.each([1_882_686, 2_500_000])(
+  'at the times of production one of %d ms ends at a multiple of the usual',
+  (stormMs) => {
+    const find = onOneMachine([], { ...REALISTIC, stormMs })
+    const { schedule } = minimise(find, ({ tuning }) => tuning.stormMs > 1_000_000, { keepTopology: false })
+    expect(schedule.tuning.stormMs).toBe(2 * REALISTIC.stormMs)
+  },
+)
 
 test('the storm of a cluster of one’s own stays as it is', () => {
   expect(shrunkStormMs(83_400, true)).toBe(83_400)

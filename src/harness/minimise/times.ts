@@ -1,7 +1,7 @@
 // What minimising does about times. All go down the same ladder, so that finds which began at different instants meet.
 
 import type { Step, When } from '../../schedule/schedule.ts'
-import { quickFor } from './cluster.ts'
+import { quickFor, realisticFor } from './cluster.ts'
 import { sameInstants } from './history.ts'
 import type { Search } from './search.ts'
 import { eachStep } from './steps.ts'
@@ -82,19 +82,25 @@ export function plainDelays(search: Search): void {
   )
 }
 
-/** A storm that was drawn longer than usual, and has to be, ends at the first whole ten seconds that will do. */
+/**
+ * A storm that was drawn longer than usual, and has to be, ends at the first whole ten seconds that will do; at the times of production,
+ * at a multiple of the usual one.
+ */
 export function plainStorm(search: Search): void {
   const { best } = search
   const { tuning, topology } = best
-  const usual = quickFor(topology)
-  if (tuning.bootMs !== usual.bootMs) return
-  for (let stormMs = TEN_SECONDS; stormMs < Math.min(tuning.stormMs, LONGEST_STORM_MS); stormMs += TEN_SECONDS) {
-    if (stormMs > usual.stormMs && search.try({ ...best, tuning: { ...tuning, stormMs } })) return
-  }
+  const [quick, realistic] = [quickFor(topology), realisticFor(topology)]
+  const [usual, lengths] =
+    tuning.bootMs === quick.bootMs
+      ? [quick, TENS_OF_SECONDS]
+      : [realistic, MULTIPLES.map((times) => times * realistic.stormMs)]
+  lengths
+    .filter((stormMs) => stormMs > usual.stormMs && stormMs < tuning.stormMs)
+    .some((stormMs) => search.try({ ...best, tuning: { ...tuning, stormMs } }))
 }
 
-const TEN_SECONDS = 10_000
-const LONGEST_STORM_MS = 200_000
+const TENS_OF_SECONDS = Array.from({ length: 19 }, (_, index) => 10_000 * (index + 1))
+const MULTIPLES = [2, 3, 4, 5, 10, 20]
 
 /** Round times up to twice this one, then those that are just round enough. */
 function near(value: number): readonly number[] {
