@@ -4,6 +4,7 @@
 //
 // Where they end in several, `reports/minima/BUG/` has each, the commonest first: to compare them shows what shrinking has missed.
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import { cpus } from 'node:os'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import type { SeededBug } from '../../platforms/seeded-bugs/seeded-bug.ts'
@@ -17,6 +18,8 @@ interface Minima {
   /** Of all finds together, in seconds of processor time, and of the slowest. */
   readonly seconds: number
   readonly slowest: number
+  /** Of the find that needed the most. Unlike the seconds it is the same on every machine. */
+  readonly mostTrials: number
 }
 
 /** What shrinking one find is meant to take at most. */
@@ -26,12 +29,14 @@ const QUICK_SECONDS = 2
 function minimaOf(bug: SeededBug, seeds: number): Minima {
   const ends = new Map<string, number>()
   const times: number[] = []
+  let mostTrials = 0
   for (let seed = 1; seed <= seeds; seed++) {
     const found = huntToTheEnd(huntFor(bug, seed), processorMs)
     if (found.kind !== 'found') continue
     const text = JSON.stringify(found.minimal.schedule, undefined, 2)
     ends.set(text, (ends.get(text) ?? 0) + 1)
     times.push(found.shrink.ms / 1000)
+    mostTrials = Math.max(mostTrials, found.shrink.runs)
   }
   const seconds = times.reduce((sum, time) => sum + time, 0)
   const commonest = [...ends].toSorted(([, one], [, other]) => other - one)
@@ -39,7 +44,13 @@ function minimaOf(bug: SeededBug, seeds: number): Minima {
     bug,
     commonest.map(([text]) => text),
   )
-  return { finds: times.length, ends: commonest.map(([, count]) => count), seconds, slowest: Math.max(0, ...times) }
+  return {
+    finds: times.length,
+    ends: commonest.map(([, count]) => count),
+    seconds,
+    slowest: Math.max(0, ...times),
+    mostTrials,
+  }
 }
 
 function keep({ platform }: SeededBug, schedules: readonly string[]): void {
@@ -81,16 +92,17 @@ export async function measuredMinima(seededBugs: readonly SeededBug[]): Promise<
   const quick = met.filter(({ slowest }) => Number(slowest.toFixed(1)) <= QUICK_SECONDS) // as the table shows it
   const rows = measured.map(
     ({ name, ends, slowest, ...each }) =>
-      `| ${name} | ${each.finds} | ${ends.length} | ${ends[0] ?? 0} | ${(each.seconds / Math.max(1, each.finds)).toFixed(1)} | ${slowest.toFixed(1)} |`,
+      `| ${name} | ${each.finds} | ${ends.length} | ${ends[0] ?? 0} | ${(each.seconds / Math.max(1, each.finds)).toFixed(1)} | ${slowest.toFixed(1)} | ${each.mostTrials} |`,
   )
   return `## One minimum
 
 Finds of one bug from the seeds 1 to ${seeds}, and in how many different schedules they end. Of ${measured.length} bugs ${met.length} have one
 minimum, and ${quick.length} of those reach it within ${QUICK_SECONDS} s from every seed. Shrinking took ${(seconds / Math.max(1, finds)).toFixed(1)} s of processor time on average, in a process that has
-warmed up: the first find of a hunt takes up to three times as long. Written by \`npm run track-record -- --minima\`.
+warmed up: the first find of a hunt takes up to three times as long. Only the seconds depend on the machine.
+Written by \`npm run track-record -- --minima --seeds ${seeds}\` on ${cpus().length} cores (${cpus()[0]?.model.trim()}).
 
-| seeded bug | finds | minimal schedules | finds with the commonest | seconds each | slowest |
-| --- | --- | --- | --- | --- | --- |
+| seeded bug | finds | minimal schedules | finds with the commonest | seconds each | slowest | most trials |
+| --- | --- | --- | --- | --- | --- | --- |
 ${rows.join('\n')}
 `
 }
