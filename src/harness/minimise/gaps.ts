@@ -7,16 +7,19 @@ import type { Search } from './search.ts'
 /** From one second to some days, in milliseconds. */
 const ROUND = [1e3, 1e4, 1e5, 1e6, 1e7, 1e8].flatMap((unit) => [1, 2, 5].map((times) => times * unit))
 
-/** Each gap between two instants closes, or else ends at the first round time that will do; the first gap first. */
+/**
+ * Each gap between two instants closes, or else ends at the first round time that will do; the first gap first. No fault becomes
+ * shorter than a call to the store may take, which is the plainest length.
+ */
 export function closeGaps(search: Search): void {
   for (let index = 0; ;) {
     const { steps, tuning } = search.best
     const [from, until] = instantsOf(steps).slice(index)
     if (from === undefined || until === undefined) return
-    const isShorter = [from, ...ROUND.filter((at) => at > from && at < until)].some((end) => {
-      const cut = steps.map((step) => earlier(step, until, until - end, tuning.callTimeoutMs))
-      return search.try({ ...search.best, steps: cut })
-    })
+    const mostMs = Math.min(...steps.filter((step) => lastsUntil(step, until)).map(lengthOf)) - tuning.callTimeoutMs
+    const isShorter = [from, ...ROUND.filter((at) => at > from && at < until)]
+      .filter((end) => until - end <= mostMs)
+      .some((end) => search.try({ ...search.best, steps: steps.map((step) => earlier(step, until, until - end)) }))
     if (!isShorter) index++
   }
 }
@@ -31,15 +34,11 @@ function instantsOf(steps: readonly Step[]): readonly number[] {
 
 const lengthOf = (step: Step): number => ('forMs' in step ? (step.forMs ?? 0) : 0)
 
-/**
- * The step, where all from that instant on comes so much earlier.
- * @param plainMs no fault becomes shorter than that
- */
-function earlier(step: Step, instant: number, byMs: number, plainMs: number): Step {
-  if (!('at' in step.when)) return step
-  const { at } = step.when
-  if (at >= instant) return { ...step, when: { at: at - byMs } }
-  const forMs = lengthOf(step)
-  const lastsThrough = 'forMs' in step && at + forMs >= instant
-  return lastsThrough && forMs > plainMs ? { ...step, forMs: Math.max(plainMs, forMs - byMs) } : step
+const lastsUntil = (step: Step, instant: number): boolean =>
+  'at' in step.when && step.when.at < instant && step.when.at + lengthOf(step) >= instant
+
+/** The step, where all from that instant on comes so much earlier. */
+function earlier(step: Step, instant: number, byMs: number): Step {
+  if ('at' in step.when && step.when.at >= instant) return { ...step, when: { at: step.when.at - byMs } }
+  return 'forMs' in step && lastsUntil(step, instant) ? { ...step, forMs: lengthOf(step) - byMs } : step
 }
