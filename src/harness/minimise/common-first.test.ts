@@ -74,5 +74,5 @@ function lookedAt(leastMachines: number) {
 test('a bug that no small cluster shows has its common beginning on a larger one', () =>
   expect(lookedAt(4)).toEqual({ asked: ['small', 'larger'], steps: [LIMIT, LIMIT, LIMIT], machines: 4 }))
 
-test('a find that fits a small cluster is not looked for on larger ones', () =>
-  expect(lookedAt(3)).toEqual({ asked: ['small'], steps: [HANG, HANG, HANG], machines: 3 }))
+test('it is the beginning of a find that fits a small cluster too', () =>
+  expect(lookedAt(3)).toEqual({ asked: ['small', 'larger'], steps: [LIMIT, LIMIT, LIMIT], machines: 3 }))

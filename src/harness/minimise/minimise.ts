@@ -11,7 +11,6 @@ import type { Event } from '../../history/event.ts'
 import { type Schedule, scheduleSchema } from '../../schedule/schedule.ts'
 import {
   dropMachines,
-  FEW_MACHINES,
   otherPlaces,
   plainCluster,
   plainMachines,
@@ -166,8 +165,8 @@ function commonBeginning(own: Search, find: FindSoFar, firstFind: FirstFind): Se
   const drawn = fromFirstFind('small')
   if (drawn) return drawn
   if (oddLoneSteps(told) || storiesOfTwo(told)) return told
-  find.shrink()
-  return own.best.topology.machines.length > FEW_MACHINES ? fromFirstFind('larger') : undefined
+  // whatever the size of this find: another one of the same bug may be larger, and both have to begin alike
+  return fromFirstFind('larger')
 }
 
 function toCommonEnd(search: Search, stages: readonly Stage[]): Search {
