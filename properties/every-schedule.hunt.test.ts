@@ -10,7 +10,7 @@ import type { Platform } from '../src/machine/platform.ts'
 import { reference } from '../src/machine/reference.ts'
 import { TOPOLOGIES } from '../src/machine/topologies.ts'
 import type { Topology } from '../src/machine/topology.ts'
-import { QUICK } from '../src/machine/tuning.ts'
+import { QUICK, QUICK_FLEET } from '../src/machine/tuning.ts'
 import { cluster } from '../src/schedule/arbitrary.ts'
 import { notApplicable } from '../src/schedule/kinds.ts'
 import { scheduleSchema } from '../src/schedule/schedule.ts'
@@ -68,6 +68,14 @@ test('the first schedule that breaks a promise is one of the shortest that do', 
   expect(violatedBy(judgement)).toContain('lock-held-through-boot')
   expect(schedule.steps).toHaveLength(2)
   expect(tried.length).toBeLessThan(200)
+})
+
+test('values that shrinking takes for alike are each a choice here', () => {
+  const machines = cluster({ both: 3 }).machines.map((machine) => ({ ...machine, fleet: { metadata: {} } }))
+  const setting = { topology: { machines }, tuning: { ...QUICK, fleet: QUICK_FLEET } }
+  const operations = operationsOn(setting, SAMPLE_UNITS.in(setting.topology))
+  expect(operations.filter((step) => step.do === 'leave-garbage')).toHaveLength(2 * 3 * 6) // records, names, texts
+  expect(operations).toContainEqual(expect.objectContaining({ do: 'set-metadata', value: null }))
 })
 
 test('on a cluster with many machines there is an end to what can be done, and all of it can be', () => {

@@ -18,8 +18,8 @@ export interface LeaveGarbage {
   readonly garbage: (typeof GARBAGE)[number]
 }
 
-const GARBAGE = ['', '{', 'null', '[]', '{"ID":7,"Name":7}', '\uFFFD'] as const
-const NAMES = ['stray', 'stray.service', 'stray@1.service']
+export const GARBAGE = ['', '{', 'null', '[]', '{"ID":7,"Name":7}', '\uFFFD'] as const
+export const STRAY_NAMES = ['stray', 'stray.service', 'stray@1.service']
 
 export const leaveGarbageAction: Action<LeaveGarbage> = {
   do: 'leave-garbage',
@@ -39,7 +39,7 @@ export const leaveGarbageAction: Action<LeaveGarbage> = {
       ? fc.record({
           do: fc.constant('leave-garbage' as const),
           record: fc.constantFrom('unit' as const, 'machine' as const),
-          name: fc.constantFrom(...NAMES),
+          name: fc.constantFrom(...STRAY_NAMES),
           garbage: fc.constantFrom(...GARBAGE),
         })
       : undefined,
@@ -47,7 +47,6 @@ export const leaveGarbageAction: Action<LeaveGarbage> = {
     `a broken client leaves ${JSON.stringify(garbage)} as the record of a ${record} ${name}`,
   notApplicable: (_, topology) => noFleet(topology),
   rare: true,
-  simpler: (step) => [...NAMES.map((name) => ({ ...step, name })), ...GARBAGE.map((garbage) => ({ ...step, garbage }))],
   *apply({ record, name, garbage }) {
     const made = yield* record === 'unit' ? createUnreadable(name, garbage) : createUnreadableMachine(name, garbage)
     if (made.kind !== 'ok') return { outcome: made.kind, detail: made.reason }

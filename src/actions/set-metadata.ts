@@ -47,10 +47,7 @@ export const setMetadataAction: Action<SetMetadata> = {
   },
   words: ({ machine, key, value }) =>
     value === null ? `remove ${machine}'s metadata ${key}` : `set ${machine}'s metadata ${key} to ${value}`,
-  simpler: ({ through, ...own }) => [
-    ...(through === undefined ? [] : [own]),
-    ...(own.value === null ? ['a', 'b'].map((value) => ({ ...own, value })) : []),
-  ],
+  simpler: ({ through, ...own }) => (through === undefined ? [] : [own]),
   machineFields: ['machine', 'through'],
   notApplicable: ({ machine, through = machine }, topology) => noFleetOn(through, topology),
   *apply({ machine, through = machine, key, value }, { tuning, topology }) {

@@ -3,11 +3,12 @@
 // the small schedules of stories.ts.
 
 import { phaseAt } from '../../history/phase-at.ts'
-import { isFault, notApplicable, simplerSteps } from '../../schedule/kinds.ts'
+import { isFault, notApplicable } from '../../schedule/kinds.ts'
 import type { Operation, Schedule, Step } from '../../schedule/schedule.ts'
 import { noLargerThan, onPlainClusters } from './cluster.ts'
 import { bringsUnit, withOtherFiles } from './fleet.ts'
 import { PLAIN_SEEDS, type Search } from './search.ts'
+import { withOtherFields } from './steps.ts'
 import { anyOperation, failing, mostRuns } from './stories.ts'
 
 /** The steps, and the steps without each one of them. */
@@ -42,7 +43,7 @@ export function otherKindsThen(search: Search): void {
 export function fewerWithOtherFields(search: Search): void {
   const { best } = search
   const others = best.steps.flatMap((step, index) =>
-    [...withOtherFiles(step, best), ...simplerSteps(step)].flatMap((other) =>
+    [...withOtherFiles(step, best), ...withOtherFields(step)].flatMap((other) =>
       orOneLess(best.steps.with(index, other)).slice(1),
     ),
   )

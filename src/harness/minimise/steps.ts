@@ -1,5 +1,6 @@
 // What minimising does about steps: as few as will do, each of the simplest kind and with no more to say than it must.
 
+import { GARBAGE, STRAY_NAMES } from '../../actions/leave-garbage.ts'
 import { namedBy, notApplicable, otherKinds, renamed, simplerSteps } from '../../schedule/kinds.ts'
 import type { Step } from '../../schedule/schedule.ts'
 import type { Search } from './search.ts'
@@ -30,12 +31,25 @@ export function dropPairs(search: Search): void {
   }
 }
 
+/** The step with less in it, or with other values. */
+export const withOtherFields = (step: Step): readonly Step[] => [...simplerSteps(step), ...withOtherValues(step)]
+
+/** These are no `simpler` of their kinds: a search of every short schedule would take them for one choice. */
+function withOtherValues(step: Step): readonly Step[] {
+  if (step.do === 'leave-garbage') {
+    return [...STRAY_NAMES.map((name) => ({ ...step, name })), ...GARBAGE.map((garbage) => ({ ...step, garbage }))]
+  }
+  if (step.do !== 'set-metadata' || step.value !== null) return []
+  const { through: _, ...own } = step
+  return ['a', 'b'].map((value) => ({ ...own, value }))
+}
+
 /** A step says no more than it must. With `keepFiles` one that brings a unit file stays as it is. */
 export function plainFields(search: Search, keepFiles: boolean): void {
   eachStep(search, (step) =>
     keepFiles && 'file' in step
       ? []
-      : simplerSteps(step).filter((other) => notApplicable(other, search.best.topology) === undefined),
+      : withOtherFields(step).filter((other) => notApplicable(other, search.best.topology) === undefined),
   )
 }
 
