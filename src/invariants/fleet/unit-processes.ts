@@ -30,6 +30,8 @@ export class UnitProcesses {
   readonly #fencedAt = new Map<MachineId, number>()
   /** By unit and id, those that are active without a process. */
   readonly #withoutProcess = new Set<string>()
+  /** By id, when each of those was ended last, as a fence would end it. */
+  readonly #endedAt = new Map<MachineId, Map<string, number>>()
   /** Until when the target state of a unit was last another than launched; Infinity: it is so now. */
   readonly #recalledUntil = new Map<string, number>()
   /** By unit, the ids of the machines that stopped a process of it that was recalled, and have not tried to start it since. */
@@ -70,11 +72,13 @@ export class UnitProcesses {
         }
         return this.#running.get(id)?.delete(event.machine) === true
       }
-      case 'fleet.fenced':
+      case 'fleet.fenced': {
         if (!this.#has(event.machine, toldBy(event))) return false
-        this.#fenced.set(event.machine, new Set(event.units))
+        const earlier = this.#fenced.get(event.machine) ?? [] // a second fence finds them at rest, and names none of them
+        this.#fenced.set(event.machine, new Set([...earlier, ...event.units, ...this.#justEnded(event)]))
         this.#fencedAt.set(event.machine, event.at)
         return true
+      }
       case 'unit.claimed':
         // its start comes next, and what becomes of that plainly-wrong.ts judges
         return !event.unit.endsWith('.service') && this.#fenced.get(event.machine)?.delete(event.unit) === true
@@ -121,7 +125,18 @@ export class UnitProcesses {
     if (active === 'active' && (sub === 'exited' || !isService)) {
       this.#withoutProcess.add(placeOf(state))
       this.#fenced.get(id)?.delete(unit)
-    } else if (wasActive && isAtFence && (sub === 'stop-sigkill' || !isService)) this.#fenced.get(id)?.add(unit)
+      this.#endedAt.get(id)?.delete(unit)
+    } else if (wasActive && (sub === 'stop-sigkill' || !isService)) {
+      this.#endedAt.set(id, (this.#endedAt.get(id) ?? new Map<string, number>()).set(unit, at))
+      if (isAtFence) this.#fenced.get(id)?.add(unit)
+    }
+  }
+
+  /** The unit manager keeps the fence by itself, and may be quicker than the agent that tells of it. */
+  #justEnded({ machine, at }: EventOf<'fleet.fenced'>): readonly string[] {
+    return [...(this.#endedAt.get(machine) ?? [])].flatMap(([unit, ended]) =>
+      at - ended <= CLOCK_SLACK_MS ? unit : [],
+    )
   }
 
   /** The target state of a unit was written, or is gone with it. */
