@@ -41,6 +41,7 @@ import neededNeverStopped from './needed-never-stopped.ts'
 import runAgainAfterCrash from './run-again-after-crash.ts'
 import runningSetForgotten from './running-set-forgotten.ts'
 import scheduleLeftBehind from './schedule-left-behind.ts'
+import sessionWaitedOutTwice from './session-waited-out-twice.ts'
 import silentWatchTrusted from './silent-watch-trusted.ts'
 import specifierShared from './specifier-shared.ts'
 import staleList from './stale-list.ts'
@@ -434,6 +435,12 @@ export const seededFleet: readonly SeededBug[] = [
     caughtBy: 'minority-tolerated',
     seenIn: 'cockroachdb/cockroach #92089: behind a one-way partition a node kept its lease, and could not use it',
     withinRuns: 4_000,
+    atMostSteps: 2,
+  }),
+  ofFleet({
+    platform: sessionWaitedOutTwice,
+    caughtBy: 'failover-in-time',
+    seenIn: 'a grace period that is counted from the last sign of life, but begins when the lease has ended',
     atMostSteps: 2,
   }),
 ]

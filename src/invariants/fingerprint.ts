@@ -4,6 +4,7 @@
 
 import type { Event } from '../history/event.ts'
 import type { InvariantVerdict, Judgement } from './verdict.ts'
+import { failoverInTime } from './fleet/failover-in-time.ts'
 import { minorityTolerated } from './fleet/minority-tolerated.ts'
 import { unitsAtOnce } from './fleet/units-at-once.ts'
 import { etcdQuorum } from './locks/etcd-quorum.ts'
@@ -18,7 +19,7 @@ const CONSEQUENCES = new Set(
 )
 
 /** They break at a moment, as safety does, but by what has not come about until then. */
-const DEADLINES = new Set([unitsAtOnce, minorityTolerated].map(({ id }) => id))
+const DEADLINES = new Set([unitsAtOnce, minorityTolerated, failoverInTime].map(({ id }) => id))
 
 export interface Cause {
   /** Of the promises that are broken the one that is nearest to the cause. */

@@ -135,6 +135,7 @@ const BEGINS_WITH: Readonly<Record<string, Is>> = {
   'denied-with-reason': kind('update.checked'),
   'units-at-once': (event) => event.at > 0,
   'minority-tolerated': kind('step.applied'),
+  'failover-in-time': kind('machine.off', 'machine.frozen', 'store.deleted'),
   'written-once': written(() => true),
   'put-to-the-test': kind('step.applied'),
 }

@@ -44,6 +44,7 @@ import { leavesInOrder } from './fleet/leaves-in-order.ts'
 import { machinesComeUp } from './machines-come-up.ts'
 import { machinesKnown } from './updates/machines-known.ts'
 import { metadataKept } from './fleet/metadata-kept.ts'
+import { failoverInTime } from './fleet/failover-in-time.ts'
 import { minorityTolerated } from './fleet/minority-tolerated.ts'
 import { movedWithReason } from './fleet/moved-with-reason.ts'
 import { memberServesFirst } from './locks/member-serves-first.ts'
@@ -212,6 +213,7 @@ export const invariants: readonly Invariant[] = [
   deniedWithReason,
   unitsAtOnce,
   minorityTolerated,
+  failoverInTime,
   writtenOnce,
   noBusyLoop,
   putToTheTest,

@@ -99,16 +99,23 @@ export function fleetAtRestMs({ callTimeoutMs, fleet }: Tuning): number {
 /** By then a client has found out that a member is silent: it probes its connections (gRPC's keep-alive). */
 const PROBED_WITHIN_MS = 10_000
 
+/** How long a lease lasts that is asked for with so many seconds. */
+export const leaseMs = ({ electionMs }: Tuning, seconds = 0): number =>
+  1_000 * Math.max(seconds, leastTtlSeconds(electionMs))
+
+/** So long it may go unnoticed that somebody is out: who hears no answers goes on sending keep-alives for one lifetime. */
+export const unnoticedMs = (tuning: Tuning): number => PROBED_WITHIN_MS + leaseMs(tuning, tuning.fleet?.ttlSeconds)
+
 /**
  * So long after a machine or a member went silent, the others have turned away from it: their connections to it have ended, its
  * sessions have run out, it was given up, and another engine leads.
  * @param isDeadWorker it sends nothing any more, and nobody has a connection to it
  */
-export function gotOverMs({ callTimeoutMs, electionMs, fleet }: Tuning, isDeadWorker = false): number {
-  const lifeMs = (seconds = 0): number => 1_000 * Math.max(seconds, leastTtlSeconds(electionMs))
-  // who hears no answers sends keep-alives for one lifetime; its lease lasts for another, and it is given up after a third
-  const unnoticedMs = isDeadWorker ? 0 : PROBED_WITHIN_MS + lifeMs(fleet?.ttlSeconds)
-  return unnoticedMs + 2 * lifeMs(fleet?.ttlSeconds) + lifeMs(fleet?.engineTtlSeconds) + 4 * callTimeoutMs
+export function gotOverMs(tuning: Tuning, isDeadWorker = false): number {
+  const { callTimeoutMs, fleet } = tuning
+  // its lease lasts for one lifetime, and it is given up after another
+  const leasesMs = 2 * leaseMs(tuning, fleet?.ttlSeconds) + leaseMs(tuning, fleet?.engineTtlSeconds)
+  return (isDeadWorker ? 0 : unnoticedMs(tuning)) + leasesMs + 4 * callTimeoutMs
 }
 
 /** The times of updates. */

@@ -6,6 +6,7 @@ import { eventsOf } from '../history/kinds.ts'
 import { clock } from '../history/clock.ts'
 import { toldBy } from '../history/told-by.ts'
 import type { View } from '../history/view.ts'
+import { writesOf } from '../history/writes-of-key.ts'
 import { versionsDuring } from './registry-history.ts'
 
 /**
@@ -26,7 +27,7 @@ export const knownEverywhere: Invariant = {
       const first = known.at(0)
       if (first === undefined || first.at > from || known.some(({ snapshot }) => !snapshot.jobs.has(unit)))
         return undefined
-      const made = view.writes.findLast((write) => write.key === jobKey(unit, 'object') && write.at <= from)
+      const made = writesOf(view, jobKey(unit, 'object')).findLast((write) => write.at <= from)
       const says = `${by} said at ${clock(at)} that there is no ${unit}, which was there when it read the request at ${clock(askedAt)}.`
       return { says, at, events: [...(made ? [made.id] : []), id] }
     })

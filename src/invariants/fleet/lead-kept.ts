@@ -3,6 +3,7 @@ import type { Event } from '../../history/event.ts'
 import { isCalm } from '../history/calm.ts'
 import { clock } from '../history/clock.ts'
 import type { View } from '../history/view.ts'
+import { writesOf } from '../history/writes-of-key.ts'
 import { each, type Invariant } from '../invariant.ts'
 import { afterFirstBoots } from './ended-sessions.ts'
 import { registryAt } from './registry-history.ts'
@@ -40,8 +41,7 @@ function earliestCause(view: View, at: number): number {
 
 /** The writes with which they began. An engine that writes its own name again, to renew it, begins none. */
 const termsOf = (view: View): readonly Event[] =>
-  view.writes.filter(({ key, revision }) => {
-    if (key !== LEADER_KEY) return false
+  writesOf(view, LEADER_KEY).filter(({ revision }) => {
     const [before, after] = [revision - 1, revision].map((at) => registryAt(view, at)?.leader?.machine)
     return after !== undefined && after !== before
   })

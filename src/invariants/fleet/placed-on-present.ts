@@ -1,8 +1,7 @@
 import { jobKey, presenceKey } from '../../fleet/registry/keys.ts'
 import { clock } from '../history/clock.ts'
-import { memoised } from '../history/memo.ts'
-import { countWhere } from '../history/timeline.ts'
-import type { View, Write } from '../history/view.ts'
+import type { View } from '../history/view.ts'
+import { lastWrite } from '../history/writes-of-key.ts'
 import { each, type Invariant } from '../invariant.ts'
 import { type Placement, placementsOf } from './placements.ts'
 
@@ -30,11 +29,3 @@ function wasPresent(view: View, { unit, machine, revision }: Placement): boolean
   const session = lastWrite(view, presenceKey(machine), revision)
   return session?.kind === 'store.put' || (session?.revision ?? 0) > heard
 }
-
-/** The last write of a key up to a revision. */
-function lastWrite(view: View, key: string, revision: number): Write | undefined {
-  const writes = writesByKey(view).get(key) ?? []
-  return writes[countWhere(writes, (write) => write.revision <= revision) - 1]
-}
-
-const writesByKey = memoised((view: View) => Map.groupBy(view.writes, ({ key }) => key))

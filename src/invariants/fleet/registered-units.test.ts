@@ -103,7 +103,18 @@ describe('no-unit-after-destroy', () => {
     holds(running().destroy(DB).down(DB, 'm0').wait(4_500).up(DB, 'm0')))
 
   test('holds for a machine that stood still', () =>
-    holds(running().destroy(DB).freeze('m0').wait(9_000).down(DB, 'm0').thaw('m0').up(DB, 'm0')))
+    holds(
+      running()
+        .destroy(DB)
+        .freeze('m0')
+        .wait(3_000)
+        .expire('m0')
+        .lead('m1')
+        .wait(6_000)
+        .down(DB, 'm0')
+        .thaw('m0')
+        .up(DB, 'm0'),
+    ))
 
   test('is violated by one that stood still, and has moved for long', () => {
     const story = running().destroy(DB).freeze('m0').stop(DB, 'm0').thaw('m0').wait(9_000).up(DB, 'm0')

@@ -10,6 +10,7 @@ import { memoised } from '../history/memo.ts'
 import { toldBy } from '../history/told-by.ts'
 import { timelinesOf } from '../history/timelines.ts'
 import type { View } from '../history/view.ts'
+import { writesOf } from '../history/writes-of-key.ts'
 import { each, type Invariant } from '../invariant.ts'
 import { conditionOf } from '../rules/conditions.ts'
 import { tiesOf } from '../../fleet/manager/read/ties.ts'
@@ -171,7 +172,7 @@ function isStarting(view: View, place: OfUnit, from: number, until: number): boo
   const [first] = answersOn(view, placeOf(place)).between(up.at, Infinity)
   if (first?.process !== up.process || first.at <= until + CLOCK_SLACK_MS) return false
   const key = stateKey(place.unit, place.machine)
-  const said = view.writes.findLast((write) => write.key === key && write.at <= until)
+  const said = writesOf(view, key).findLast((write) => write.at <= until)
   return said?.kind === 'store.put' && said.at >= up.at && saysSilent(said, place)
 }
 

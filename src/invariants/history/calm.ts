@@ -47,7 +47,7 @@ export function firstCalm(view: View, since: number, doneAt: number, forMs: numb
   const latest = doneAt - view.tuning.callTimeoutMs - 1 - forMs
   for (let from = since + 1; from <= latest && view.phases.has('storm');) {
     const until = from + forMs
-    const met = [...disturbances(view).around(until, from), ...revokedBetween(view, from, until)]
+    const met = troublesBetween(view, from, until)
     if (met.length === 0) return { from, until }
     from = 1 + Math.max(...met.map((each) => each.until))
   }
@@ -96,10 +96,29 @@ const isAllExcused = (view: View, from: number, until: number, isExcused: (each:
 
 /** When the first disturbance began of those between two instants; the earlier instant, if that is before, or if it was calm. */
 export const disturbedSince = (view: View, from: number, until: number): number =>
-  Math.min(
-    from,
-    ...[...disturbances(view).around(until, from), ...revokedBetween(view, from, until)].map((each) => each.from),
-  )
+  Math.min(from, ...troublesBetween(view, from, until).map((each) => each.from))
+
+export interface Trouble {
+  readonly from: number
+  readonly until: number
+  /** Present where that is all there is to it. */
+  readonly out?: TakenOut | undefined
+}
+
+/** All that was out of order at some time between two instants. */
+export const troublesBetween = (view: View, from: number, until: number): readonly Trouble[] => [
+  ...Array.from(disturbances(view).around(until, from), (each) => ({ ...each, out: outs(view).get(each.what) })),
+  ...revokedBetween(view, from, until),
+]
+
+const outs = memoised(({ topology, expected }): ReadonlyMap<string | undefined, TakenOut> => {
+  const ofMachines = topology.machines.flatMap(({ id: machine }): readonly [string, TakenOut][] => [
+    [machine, { machine, what: 'machine' }],
+    [ofStandstill(machine), { machine, what: 'machine' }],
+    [ofMember(machine), { machine, what: 'member' }],
+  ])
+  return new Map([...ofMachines, ...Array.from(expected.outages, ([step, out]) => [ofStep(step), out] as const)])
+})
 
 /** Did the host leave a machine waiting for its processors between two instants? All share them, and so does the store. */
 export const isStarved = (view: View, from: number, until: number): boolean =>
