@@ -28,6 +28,7 @@ import { keptClosed } from './regrouped-arbitrary.ts'
 import { asCalmDay, calmOpening, withOrdersOneByOne } from './one-by-one-arbitrary.ts'
 import { onlyOpening } from './only-opening.ts'
 import { asRollingReboot } from './rolling-reboot-arbitrary.ts'
+import { asSeveralLost } from './several-lost-arbitrary.ts'
 import { asRounds } from './rounds-arbitrary.ts'
 import { withSameId } from './same-id-arbitrary.ts'
 import { withSmallPages } from './small-pages-arbitrary.ts'
@@ -159,8 +160,10 @@ function schedulesOf(options: ScheduleOptions): fc.Arbitrary<Schedule> {
   const storms = fc
     .oneof({ weight: 3, arbitrary: stories }, { weight: 2, arbitrary: fc.noBias(barrages) })
     .map((schedule) => withOrdersOneByOne(schedule, isFixed))
+  const calmly = (opening: Schedule): Schedule =>
+    (!isFixed && asSeveralLost(opening, mayAddUnits)) || asCalmDay(opening, isFixed)
   const calmDays = clusters(2).chain((setting) =>
-    seeded(setting, calmOpening(setting, units.in(setting.topology)), (opening) => asCalmDay(opening, isFixed)),
+    seeded(setting, calmOpening(setting, units.in(setting.topology)), calmly),
   )
   // where machines update themselves there is always a release
   const mayBeCalm = topology
