@@ -6,6 +6,7 @@ import { CLOCK_SLACK_MS, heardBy } from '../history/clock-slack.ts'
 import { eventsOf } from '../history/kinds.ts'
 import type { SetKey } from '../history/expected.ts'
 import type { View } from '../history/view.ts'
+import { writesOf } from '../history/writes-of-key.ts'
 import { allOf, type Counted, each, type Invariant } from '../invariant.ts'
 import { registeredAsConfigured } from './configured-metadata.ts'
 import { writesAskedFor } from './metadata-writes.ts'
@@ -43,12 +44,8 @@ function changesKept(view: View): Counted {
     if (wrong === undefined) return undefined
     const [asked, is] = [value, wrong.metadata.get(key) ?? null].map((text) => (text === null ? 'none' : `"${text}"`))
     const says = `The metadata ${key} of ${machine} was to be ${asked} from ${clock(answered.at)} on, and the registry had ${is} afterwards.`
-    const lost = view.writes.find(
-      (write) =>
-        write.kind === 'store.deleted' &&
-        write.key === metadataKey(id, key) &&
-        askedAt <= write.at &&
-        write.at <= until,
+    const lost = writesOf(view, metadataKey(id, key)).find(
+      (write) => write.kind === 'store.deleted' && askedAt <= write.at && write.at <= until,
     )
     return { says, at: answered.at, events: [answered.id, ...(lost ? [lost.id] : [])] }
   })
@@ -67,13 +64,8 @@ function changesIn(view: View): readonly Change[] {
 
 /** Just before the store got another value for the key, whoever that came from; Infinity: it never did. An empty one takes the key away. */
 function setAgainAt(view: View, { id, key, value, askedAt }: Change): number {
-  const stored = metadataKey(id, key)
-  const other = view.writes.find(
-    (write) =>
-      write.kind === 'store.put' &&
-      write.key === stored &&
-      write.at >= askedAt - CLOCK_SLACK_MS &&
-      write.value !== (value ?? ''),
+  const other = writesOf(view, metadataKey(id, key)).find(
+    (write) => write.kind === 'store.put' && write.at >= askedAt - CLOCK_SLACK_MS && write.value !== (value ?? ''),
   )
   return (other?.at ?? Infinity) - CLOCK_SLACK_MS
 }

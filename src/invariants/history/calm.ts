@@ -98,18 +98,17 @@ const isAllExcused = (view: View, from: number, until: number, isExcused: (each:
 export const disturbedSince = (view: View, from: number, until: number): number =>
   Math.min(from, ...troublesBetween(view, from, until).map((each) => each.from))
 
-export interface Trouble {
-  readonly from: number
-  readonly until: number
-  /** Present where that is all there is to it. */
-  readonly out?: TakenOut | undefined
-}
+/** A disturbance, or a lease that was ended before its time. */
+export type Trouble = Readonly<Disturbance>
 
 /** All that was out of order at some time between two instants. */
 export const troublesBetween = (view: View, from: number, until: number): readonly Trouble[] => [
-  ...Array.from(disturbances(view).around(until, from), (each) => ({ ...each, out: outs(view).get(each.what) })),
+  ...disturbances(view).around(until, from),
   ...revokedBetween(view, from, until),
 ]
+
+/** What it takes out; undefined: there is more to it than that. */
+export const takenOutBy = (view: View, { what }: Trouble): TakenOut | undefined => outs(view).get(what)
 
 const outs = memoised(({ topology, expected }): ReadonlyMap<string | undefined, TakenOut> => {
   const ofMachines = topology.machines.flatMap(({ id: machine }): readonly [string, TakenOut][] => [

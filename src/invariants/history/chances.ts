@@ -3,7 +3,7 @@
 import type { MachineId } from '../../history/event.ts'
 import { membersOf } from '../../machine/topology.ts'
 import { unnoticedMs } from '../../machine/tuning.ts'
-import { type Trouble, troublesBetween } from './calm.ts'
+import { takenOutBy, type Trouble, troublesBetween } from './calm.ts'
 import type { View } from './view.ts'
 
 export interface Chance {
@@ -33,7 +33,9 @@ export function firstChance(
 }
 
 /** From when the trouble is no excuse for the machine, if it has to be done by `dueBy`. */
-function overAt(view: View, machine: MachineId | undefined, { from, until, out }: Trouble, dueBy: number): number {
+function overAt(view: View, machine: MachineId | undefined, trouble: Trouble, dueBy: number): number {
+  const { from, until } = trouble
+  const out = takenOutBy(view, trouble)
   const ended = until + recoveryMs(view)
   if (out === undefined || out.machine === machine) return ended
   if (out.what === 'fleet' || !membersOf(view.topology).includes(out.machine)) return -Infinity
