@@ -27,14 +27,14 @@ function oldKb(): number {
   return (getHeapSpaceStatistics().find(({ space_name }) => space_name === 'old_space')?.space_used_size ?? 0) / 1e3
 }
 
-/** The median of what trials leave to the next full collection: docs/ARCHITECTURE.md, Memory. */
+/** What nine trials of ten leave to the next full collection at most: docs/ARCHITECTURE.md, Memory. */
 function outlivesKb(): number {
   const sizes = new Batches({}, 1).at(0).map((schedule) => {
     const before = oldKb()
     runTrialNow(simWorld, schedule, reference)
     return oldKb() - before
   })
-  return sizes.toSorted((a, b) => a - b)[sizes.length >> 1] as number
+  return sizes.toSorted((a, b) => a - b)[Math.floor(0.9 * sizes.length)] as number
 }
 
 export function* memoryRows(): Generator<Row> {
@@ -54,7 +54,7 @@ export function* memoryRows(): Generator<Row> {
     const late = heapMb()
     yield row(`heap of a hunt after ${LATE.toLocaleString('en')} schedules`, late, 'MB')
     yield row(`the same, by that after ${EARLY.toLocaleString('en')}`, late / early, '×', { atMost: 1.2 })
-    yield row('what outlives a trial', outlivesKb(), 'kB', { atMost: 100 })
+    yield row('what outlives a trial, in nine of ten at most', outlivesKb(), 'kB', { atMost: 100 })
     return
   }
   throw new Error('the hunt ended early')

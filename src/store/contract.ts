@@ -89,6 +89,9 @@ export interface HeldLease {
   validUntil: () => number
 }
 
+/** For `validUntil`: a function literal that is assigned to it would keep its whole trial alive (docs/ARCHITECTURE.md, Memory). */
+export const fixedAt = (at: number) => (): number => at
+
 export interface DelegateLease {
   readonly kind: 'lease-delegate'
   readonly lease: HeldLease

@@ -29,19 +29,19 @@ export function* createUnit(
   target: TargetState,
 ): Program<Outcome<Written<'created' | 'exists'>>> {
   const { hash } = readUnit(name, text)
-  return yield* said({ change: 'create', unit: name, hash, targetState: target }, function* () {
-    const answered = yield* txn({ compares: [absent(name)], then: puts(name, text, target), otherwise: [] })
-    return outcomeOf(answered, ({ succeeded }) => (succeeded ? 'created' : 'exists'))
-  })
+  const change: Change = { compares: [absent(name)], then: puts(name, text, target), otherwise: [] }
+  return yield* said({ change: 'create', unit: name, hash, targetState: target }, change, ({ succeeded }) =>
+    succeeded ? 'created' : 'exists',
+  )
 }
 
 /** What a broken client does: a unit that nobody can read, unless there is one of this name. */
 export function* createUnreadable(name: UnitName, garbage: string): Program<Outcome<Written<'created' | 'exists'>>> {
-  return yield* said({ change: 'create', unit: name, hash: null, targetState: null }, function* () {
-    const put = { kind: 'put', key: jobKey(name, 'object'), value: garbage } as const
-    const answered = yield* txn({ compares: [absent(name)], then: [put], otherwise: [] })
-    return outcomeOf(answered, ({ succeeded }) => (succeeded ? 'created' : 'exists'))
-  })
+  const put = { kind: 'put', key: jobKey(name, 'object'), value: garbage } as const
+  const change: Change = { compares: [absent(name)], then: [put], otherwise: [] }
+  return yield* said({ change: 'create', unit: name, hash: null, targetState: null }, change, ({ succeeded }) =>
+    succeeded ? 'created' : 'exists',
+  )
 }
 
 /**
@@ -58,14 +58,14 @@ export function* replaceUnit(
 ): Program<Outcome<Written<'replaced' | 'stale' | 'missing'>>> {
   const key = jobKey(name, 'object')
   const { hash } = readUnit(name, text)
-  return yield* said({ change: 'replace', unit: name, hash, targetState: target }, function* () {
-    const answered = yield* txn({
-      compares: [unchanged(name, atRevision), exists(name)],
-      then: [...puts(name, text, target), { kind: 'delete', key: jobKey(name, 'target') }],
-      otherwise: [{ kind: 'range', key }],
-    })
-    return outcomeOf(answered, (answer) => (answer.succeeded ? 'replaced' : whyNot(answer)))
-  })
+  const change: Change = {
+    compares: [unchanged(name, atRevision), exists(name)],
+    then: [...puts(name, text, target), { kind: 'delete', key: jobKey(name, 'target') }],
+    otherwise: [{ kind: 'range', key }],
+  }
+  return yield* said({ change: 'replace', unit: name, hash, targetState: target }, change, (answer) =>
+    answer.succeeded ? 'replaced' : whyNot(answer),
+  )
 }
 
 /**
@@ -77,45 +77,48 @@ export function* setTargetState(
   state: TargetState,
   atRevision?: number,
 ): Program<Outcome<Written<'set' | 'stale' | 'missing'>>> {
-  return yield* said({ change: 'set', unit: name, hash: null, targetState: state }, function* () {
-    const answered = yield* txn({
-      compares: [...(atRevision === undefined ? [] : [unchanged(name, atRevision)]), exists(name)],
-      then: [{ kind: 'put', key: jobKey(name, 'target-state'), value: state }],
-      otherwise: [{ kind: 'range', key: jobKey(name, 'object') }],
-    })
-    return outcomeOf(answered, (answer) => (answer.succeeded ? 'set' : whyNot(answer)))
-  })
+  const change: Change = {
+    compares: [...(atRevision === undefined ? [] : [unchanged(name, atRevision)]), exists(name)],
+    then: [{ kind: 'put', key: jobKey(name, 'target-state'), value: state }],
+    otherwise: [{ kind: 'range', key: jobKey(name, 'object') }],
+  }
+  return yield* said({ change: 'set', unit: name, hash: null, targetState: state }, change, (answer) =>
+    answer.succeeded ? 'set' : whyNot(answer),
+  )
 }
 
 /** Destroys a unit. Its claim stays until the machine that holds it has stopped the unit, and deletes the claim itself. */
 export function* destroyUnit(name: UnitName): Program<Outcome<Written<'destroyed' | 'missing'>>> {
-  return yield* said({ change: 'destroy', unit: name, hash: null, targetState: null }, function* () {
-    const answered = yield* txn({
-      compares: [exists(name)],
-      then: PARTS.map((part) => ({ kind: 'delete', key: jobKey(name, part) })),
-      otherwise: [],
-    })
-    return outcomeOf(answered, ({ succeeded }) => (succeeded ? 'destroyed' : 'missing'))
-  })
+  const change: Change = {
+    compares: [exists(name)],
+    then: PARTS.map((part) => ({ kind: 'delete', key: jobKey(name, part) })),
+    otherwise: [],
+  }
+  return yield* said({ change: 'destroy', unit: name, hash: null, targetState: null }, change, ({ succeeded }) =>
+    succeeded ? 'destroyed' : 'missing',
+  )
 }
 
 /** The keys of a unit that are deleted with it: all but the claim (`job-state`). */
 const PARTS = ['object', 'target-state', 'target'] as const
+
+type Change = Omit<Txn, 'kind'>
 
 type Asked = Omit<Extract<FleetFact, { readonly kind: 'unit.asked' }>, 'kind' | 'request'>
 
 /** Records that a change was requested, and that it was made: so the invariants know what must be stored, and what may be. */
 function* said<Kind extends string>(
   asked: Asked,
-  change: () => Program<Outcome<Written<Kind>>>,
+  change: Change,
+  kindOf: (answer: TxnAnswer) => Kind,
 ): Program<Outcome<Written<Kind>>> {
   const request = yield* random(2 ** 31)
   yield* record<FleetFact>({ kind: 'unit.asked', request, ...asked })
-  const outcome = yield* change()
-  if (outcome.kind === 'ok' && MADE.has(outcome.value.kind)) {
-    yield* record<FleetFact>({ kind: 'unit.acknowledged', request, unit: asked.unit, revision: outcome.value.revision })
-  }
-  return outcome
+  const answered = yield* txn(change)
+  if (answered.kind !== 'ok') return answered
+  const [kind, { revision }] = [kindOf(answered.value), answered.value]
+  if (MADE.has(kind)) yield* record<FleetFact>({ kind: 'unit.acknowledged', request, unit: asked.unit, revision })
+  return ok({ kind, revision })
 }
 
 const MADE: ReadonlySet<string> = new Set(['created', 'replaced', 'set', 'destroyed'])
@@ -148,9 +151,3 @@ const puts = (name: UnitName, text: string, target: TargetState): Txn['then'] =>
   { kind: 'put', key: jobKey(name, 'object'), value: encodeJob({ name, hash: readUnit(name, text).hash, text }) },
   { kind: 'put', key: jobKey(name, 'target-state'), value: target },
 ]
-
-const outcomeOf = <Kind extends string>(
-  answered: Outcome<TxnAnswer>,
-  kindOf: (answer: TxnAnswer) => Kind,
-): Outcome<Written<Kind>> =>
-  answered.kind === 'ok' ? ok({ kind: kindOf(answered.value), revision: answered.value.revision }) : answered

@@ -4,6 +4,7 @@
 import { now, type Program, sleep, sleepUntil } from '../../runtime/operation.ts'
 import {
   FAILURES,
+  fixedAt,
   type HeldLease,
   leaseDelegate,
   leaseGrant,
@@ -64,8 +65,7 @@ export function* keepLease(
     if (answer.kind === 'ok') {
       const leftMs = lease.validUntil() - answeredAt
       lease.ttlMs = 1000 * answer.value.ttlSeconds // whoever has only remembered the lease did not know
-      const until = askedAt + lease.ttlMs
-      lease.validUntil = () => until
+      lease.validUntil = fixedAt(askedAt + lease.ttlMs)
       if (prolonged) yield* prolonged(leftMs)
       const delegated = yield* leaseDelegate({ lease, dueAt: askedAt + everyMs, everyMs })
       dueAt = delegated.kind === 'ok' ? delegated.value : answeredAt

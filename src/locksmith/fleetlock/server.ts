@@ -92,12 +92,14 @@ function* lock({ id, group }: Asked, { slots }: FleetLockGroup, config: FleetLoc
 
 /** Frees the slot of this id, and of no other. */
 function* unlock({ id, group }: Asked, { tryForMs, airlock }: FleetLockConfig): Program<FleetLockReply> {
-  const unlocked = yield* retry(tryForMs, function* () {
-    const released = airlock === undefined ? undefined : yield* releaseEither(group, id, airlock)
-    return released === undefined || isHidden(released, airlock) ? yield* release(group, id) : released
-  })
+  const unlocked = yield* retry(tryForMs, () => releaseOnce(group, id, airlock))
   if (unlocked.kind === 'theirs') return isTheirs(group)
   return unlocked.kind === 'unsure' ? refusal('failed_lock', unlocked.reason) : GRANTED
+}
+
+function* releaseOnce(group: string, id: string, airlock: AirlockRule | undefined): Program<Attempt | Theirs> {
+  const released = airlock === undefined ? undefined : yield* releaseEither(group, id, airlock)
+  return released === undefined || isHidden(released, airlock) ? yield* release(group, id) : released
 }
 
 const ALONE: Ours = { kind: 'ours', while: [], taken: undefined }

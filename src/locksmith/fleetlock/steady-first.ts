@@ -17,24 +17,28 @@ export type Answering = (request: FleetLockRequest) => Program<FleetLockReply>
 export const inItsOrder = (subject: typeof ours, answer: Answering): Answering =>
   subject === ours || subject === answerUnlessHeldBack ? steadyFirst(answer) : answer
 
+/** A task for each steady-state that does nothing but end with it, also where that is dropped with its connection; and who asked. */
+type AtWork = Map<Task<unknown>, string>
+
 function steadyFirst(answer: Answering): Answering {
-  /** A task for each steady-state that does nothing but end with it, also where that is dropped with its connection. */
-  const atWork = new Map<Task<unknown>, string>()
-  return function* (request) {
-    const parsed = parseRequest(request)
-    if (parsed.kind === 'refused') return yield* answer(request)
-    const { operation, id } = parsed.asked
-    for (const task of atWork.keys()) if (task.ending) atWork.delete(task)
-    if (operation === 'pre-reboot') {
-      for (const [task, asker] of [...atWork]) if (asker === id) yield* join(task)
-      return yield* answer(request)
-    }
-    const mark = yield* spawn('steady-state', idle())
-    atWork.set(mark, id)
-    const reply = yield* answer(request)
-    yield* cancel(mark)
-    return reply
+  const atWork: AtWork = new Map()
+  return (request) => inTurn(request, answer, atWork)
+}
+
+function* inTurn(request: FleetLockRequest, answer: Answering, atWork: AtWork): Program<FleetLockReply> {
+  const parsed = parseRequest(request)
+  if (parsed.kind === 'refused') return yield* answer(request)
+  const { operation, id } = parsed.asked
+  for (const task of atWork.keys()) if (task.ending) atWork.delete(task)
+  if (operation === 'pre-reboot') {
+    for (const [task, asker] of [...atWork]) if (asker === id) yield* join(task)
+    return yield* answer(request)
   }
+  const mark = yield* spawn('steady-state', idle())
+  atWork.set(mark, id)
+  const reply = yield* answer(request)
+  yield* cancel(mark)
+  return reply
 }
 
 function* idle(): Program<void> {

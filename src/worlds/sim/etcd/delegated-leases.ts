@@ -5,7 +5,7 @@
 import type { Reply } from '../../../runtime/host.ts'
 import { ok } from '../../../runtime/operation.ts'
 import type { VirtualTimers } from '../../../runtime/virtual.ts'
-import type { DelegateLease } from '../../../store/contract.ts'
+import { type DelegateLease, fixedAt } from '../../../store/contract.ts'
 import type { Node } from '../network.ts'
 import type { Leases } from './leases.ts'
 
@@ -73,5 +73,3 @@ export class DelegatedLeases {
     return sent === 0 ? delegated.validUntil : dueAt + (sent - 1) * everyMs + lease.ttlMs
   }
 }
-
-const fixedAt = (at: number) => (): number => at
