@@ -26,7 +26,7 @@ export function awaitEvent(recorder: Recorder): (request: AwaitRequest, reply: R
   recorder.listen((event) => {
     // a copy: who begins to wait meanwhile is shown the next event, not this one
     const waiters = [...forAnything]
-    for (const { on, machine } of triggersOf(event)) addFor(machine, forKinds.get(on), waiters)
+    if (forKinds.size > 0) for (const { on, machine } of triggersOf(event)) addFor(machine, forKinds.get(on), waiters)
     for (const waiter of waiters) show(event, waiter)
   })
   return ({ until, of, about }, reply) => {

@@ -1,6 +1,7 @@
 // Leaving on purpose, before a reboot or a shutdown: every unit is stopped, and others may run it as soon as it has
 // stopped, not only when this machine's lease has run out. The agent must not run any more.
 
+import { notes } from '../../runtime/notes.ts'
 import { firstOf, now, type Program, receive, sleep } from '../../runtime/operation.ts'
 import type { FleetParts } from '../daemon.ts'
 import type { ManagedUnit, UnitManager } from '../manager/manager.ts'
@@ -97,7 +98,7 @@ interface Look {
 }
 
 /** The manager shows the same list until something changes, and it is asked about each claim. */
-const looks = new WeakMap<readonly ManagedUnit[], Look>()
+const looks = notes<readonly ManagedUnit[], Look>()
 
 function lookAt(shown: readonly ManagedUnit[]): Look {
   const known = looks.get(shown)

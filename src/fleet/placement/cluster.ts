@@ -1,7 +1,8 @@
 // The jobs of a snapshot, sorted by what placement has to do with them. Remembered for as long as the jobs live.
 
 import type { MachineId } from '../../history/event.ts'
-import { byPiece, foundIn } from '../registry/ordered-map.ts'
+import { notes } from '../../runtime/notes.ts'
+import { byPiece, foundIn, inOne } from '../registry/ordered-map.ts'
 import type { FleetMachine, Job, Snapshot } from '../snapshot.ts'
 import type { Unit, UnitName } from '../unit.ts'
 import type { AgentView } from './able-to-run.ts'
@@ -40,7 +41,7 @@ export interface Cluster extends ClusterContext {
   readonly scheduled: Pick<ReadonlyMap<MachineId, Scheduled>, 'get'>
 }
 
-const known = new WeakMap<Snapshot['jobs'], Cluster>()
+const known = notes<Snapshot['jobs'], Cluster>()
 
 export function clusterOf({ jobs }: Snapshot): Cluster {
   let cluster = known.get(jobs)
@@ -95,12 +96,12 @@ const partsOf = byPiece((jobs: Iterable<readonly [UnitName, Job]>) => new Part(j
 function joined(parts: readonly Part[]): Cluster {
   const replaces = parts.some((part) => part.replaces)
   return {
-    globals: parts.flatMap(({ globals }) => globals),
-    possible: new Map(parts.flatMap(({ possible }) => possible)),
-    unknown: parts.flatMap(({ unknown }) => unknown),
-    idleGlobals: parts.flatMap(({ idleGlobals }) => idleGlobals),
+    globals: inOne(parts, ({ globals }) => globals),
+    possible: new Map(inOne(parts, ({ possible }) => possible)),
+    unknown: inOne(parts, ({ unknown }) => unknown),
+    idleGlobals: inOne(parts, ({ idleGlobals }) => idleGlobals),
     scheduled: { get: (machine) => scheduledTo(machine, parts) },
-    replacement: new Replacement(replaces ? parts.flatMap(({ active }) => active) : []),
+    replacement: new Replacement(replaces ? inOne(parts, ({ active }) => active) : []),
   }
 }
 

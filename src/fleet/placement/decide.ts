@@ -1,5 +1,6 @@
 // What the engine is to do about a snapshot. Start here for the engine's side of placement.
 
+import { notes } from '../../runtime/notes.ts'
 import type { Snapshot } from '../snapshot.ts'
 import type { Decision } from './decision.ts'
 import { Planner } from './planner.ts'
@@ -15,7 +16,7 @@ export const decide: (snapshot: Snapshot) => Decision = decidingBy(() => new Pla
 
 export function decidingBy(planner: () => Planner): (snapshot: Snapshot) => Decision {
   /** What was decided last for the same machines. When a thousand of them have booted, each asks whether a unit waits. */
-  const known = new WeakMap<Snapshot['machines'], { readonly jobs: Snapshot['jobs']; readonly decision: Decision }>()
+  const known = notes<Snapshot['machines'], { readonly jobs: Snapshot['jobs']; readonly decision: Decision }>()
   return (snapshot) => {
     const { jobs, machines } = snapshot
     const last = known.get(machines)

@@ -1,6 +1,7 @@
 // Which units an agent should have on its machine. Start here for the agent's side of placement.
 
 import type { MachineId } from '../../history/event.ts'
+import { notes } from '../../runtime/notes.ts'
 import type { FleetMachine, Job, Snapshot } from '../snapshot.ts'
 import type { TargetState, Unit, UnitName } from '../unit.ts'
 import { conflicts } from './checks.ts'
@@ -40,7 +41,7 @@ export function desiredOn(snapshot: Snapshot, machine: MachineId): Desired {
 }
 
 /** Agents and judges ask again with each change of the registry, and most changes are of claims and leases. */
-const known = new WeakMap<Snapshot['jobs'], Map<FleetMachine, Desired>>()
+const known = notes<Snapshot['jobs'], Map<FleetMachine, Desired>>()
 
 function workedOut(snapshot: Snapshot, machine: FleetMachine): Desired {
   const { settled } = agentOn(snapshot, machine)

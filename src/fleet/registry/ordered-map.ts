@@ -1,6 +1,8 @@
 // An immutable map in the order of its keys. One that follows from another shares nearly all with it: while a thousand units
 // start the registry changes thousands of times, and a change must not cost what all the rest would.
 
+import { notes } from '../../runtime/notes.ts'
+
 /** So many entries at most are in one piece. */
 const MOST = 64
 
@@ -78,16 +80,15 @@ export class OrderedMap<V> implements ReadonlyMap<string, V> {
   }
 
   entries(): ArrayIterator<[string, V]> {
-    const entriesOf = ({ keys, values }: Piece<V>) => keys.map((key, place): [string, V] => [key, values[place] as V])
-    return this.#pieces.flatMap(entriesOf).values()
+    return inOne(this.#pieces, entriesOf).values()
   }
 
   keys(): ArrayIterator<string> {
-    return this.#pieces.flatMap(({ keys }) => keys).values()
+    return inOne(this.#pieces, ({ keys }) => keys).values()
   }
 
   values(): ArrayIterator<V> {
-    return this.#pieces.flatMap(({ values }) => values).values()
+    return inOne(this.#pieces, ({ values }) => values).values()
   }
 
   [Symbol.iterator](): ArrayIterator<[string, V]> {
@@ -98,6 +99,13 @@ export class OrderedMap<V> implements ReadonlyMap<string, V> {
     for (const [key, value] of this) tell(value, key, this)
   }
 }
+
+const entriesOf = <V>({ keys, values }: Piece<V>): readonly [string, V][] =>
+  keys.map((key, place) => [key, values[place] as V])
+
+/** The lists of all pieces as one. Most maps have a single piece, whose own list will do. */
+export const inOne = <P, T>(pieces: readonly P[], listOf: (piece: P) => readonly T[]): readonly T[] =>
+  pieces.length === 1 ? listOf(pieces[0] as P) : pieces.flatMap(listOf)
 
 /** The place of the piece that has the key, or would have it. */
 function pieceFor<V>(pieces: readonly Piece<V>[], key: string): number {
@@ -126,6 +134,7 @@ export function differing<V>(before: ReadonlyMap<string, V>, after: ReadonlyMap<
   if (before === after) return []
   if (!(before instanceof OrderedMap && after instanceof OrderedMap)) return among(before, after, before, after)
   const [old, now] = [before.pieces, after.pieces]
+  if (old.length === 1 && now.length === 1) return among(before, after, before, after)
   const [wasShared, isShared] = [new Set(now), new Set(old)]
   const gone = new OrderedMap<V>(old.filter((piece) => !wasShared.has(piece)))
   const fresh = new OrderedMap<V>(now.filter((piece) => !isShared.has(piece)))
@@ -149,7 +158,7 @@ function among<V>(
 export function byPiece<V, Part>(
   work: (entries: Iterable<readonly [string, V]>) => Part,
 ): (map: ReadonlyMap<string, V>) => readonly Part[] {
-  const known = new WeakMap<object, Part>()
+  const known = notes<object, Part>()
   const partOf = (owner: object, entries: () => Iterable<readonly [string, V]>): Part => {
     let part = known.get(owner)
     if (part === undefined) known.set(owner, (part = work(entries())))

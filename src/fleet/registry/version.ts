@@ -1,5 +1,6 @@
 // What is known of the registry after certain events, made once for all who were told the same: see shared-snapshots.ts.
 
+import { notes } from '../../runtime/notes.ts'
 import type { KeyValue, WatchEvent } from '../../store/contract.ts'
 import type { ReadUnit } from '../read-unit.ts'
 import type { Snapshot } from '../snapshot.ts'
@@ -147,10 +148,10 @@ class Branch {
 }
 
 /** The line that was first told of a record, or of a deletion. */
-const lines = new WeakMap<KeyValue | WatchEvent, Branch>()
+const lines = notes<KeyValue | WatchEvent, Branch>()
 
 function note(subject: KeyValue | WatchEvent, line: Branch): void {
-  if (!lines.has(subject)) lines.set(subject, line)
+  if (lines.get(subject) === undefined) lines.set(subject, line)
 }
 
 function lineOf(subject: KeyValue | WatchEvent | undefined, readUnit: ReadUnit): Branch | undefined {

@@ -1,6 +1,7 @@
 // The messages by which watches are told of one revision. A thousand machines watch the same keys, so each is made once for all
 // of them.
 
+import { notes } from '../../../runtime/notes.ts'
 import type { Watch, WatchEvent, WatchMessage } from '../../../store/contract.ts'
 import { inRange } from '../../../store/keys.ts'
 import type { Mvcc } from '../../../store/mvcc.ts'
@@ -36,7 +37,7 @@ export class RevisionNews {
 }
 
 /** By store and revision. */
-const known = new WeakMap<Mvcc, Map<number, RevisionNews>>()
+const known = notes<Mvcc, Map<number, RevisionNews>>()
 
 export function newsOf(mvcc: Mvcc, revision: number): RevisionNews {
   let all = known.get(mvcc)
