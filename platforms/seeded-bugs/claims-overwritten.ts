@@ -10,6 +10,7 @@ import type { Platform } from '../../src/machine/platform.ts'
 import { reference } from '../../src/machine/reference.ts'
 import type { StoreRequest } from '../../src/store/contract.ts'
 import { withStoreCalls } from './store-calls.ts'
+import { VariedCache } from './varied-parts.ts'
 
 const platform: Platform = {
   ...reference,
@@ -26,21 +27,15 @@ export default platform
 /** The registry without the claims of others. */
 function blind(cache: RegistryCache, machine: MachineId): RegistryCache {
   const seen = new WeakMap<Snapshot, Snapshot>()
-  return {
-    get snapshot() {
-      const { snapshot } = cache
-      if (snapshot === undefined) return undefined
-      const known = seen.get(snapshot) ?? {
-        ...snapshot,
-        claims: new Map([...snapshot.claims].filter(([, holder]) => holder === machine)),
-      }
-      seen.set(snapshot, known)
-      return known
-    },
-    subscribe: cache.subscribe,
-    fresh: cache.fresh,
-    run: cache.run,
+  const shown = (snapshot: Snapshot): Snapshot => {
+    const known = seen.get(snapshot) ?? {
+      ...snapshot,
+      claims: new Map([...snapshot.claims].filter(([, holder]) => holder === machine)),
+    }
+    seen.set(snapshot, known)
+    return known
   }
+  return new VariedCache(cache, { shown })
 }
 
 /** Of all that an agent writes, the claims alone are created only where there is none. */

@@ -7,6 +7,7 @@ import type { Platform } from '../../src/machine/platform.ts'
 import { reference } from '../../src/machine/reference.ts'
 import { Call, type Operation, type Program, Receive, type Received } from '../../src/runtime/operation.ts'
 import { STORE_PORT, type StoreEnvelope, type WatchMessage } from '../../src/store/contract.ts'
+import { VariedCache } from './varied-parts.ts'
 
 const platform: Platform = {
   ...reference,
@@ -16,14 +17,7 @@ const platform: Platform = {
 
 export default platform
 
-const skipping = (cache: RegistryCache): RegistryCache => ({
-  get snapshot() {
-    return cache.snapshot
-  },
-  subscribe: cache.subscribe,
-  fresh: () => cache.fresh(),
-  run: () => run(cache.run()),
-})
+const skipping = (cache: RegistryCache): RegistryCache => new VariedCache(cache, { run: () => run(cache.run()) })
 
 function* run(program: Program<void>): Program<void> {
   let from = 0

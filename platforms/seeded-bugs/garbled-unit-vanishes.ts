@@ -5,6 +5,8 @@ import type { RegistryCache } from '../../src/fleet/registry/cache.ts'
 import type { Snapshot } from '../../src/fleet/snapshot.ts'
 import type { Platform } from '../../src/machine/platform.ts'
 import { reference } from '../../src/machine/reference.ts'
+import { notes } from '../../src/runtime/notes.ts'
+import { VariedCache } from './varied-parts.ts'
 
 const platform: Platform = {
   ...reference,
@@ -14,20 +16,16 @@ const platform: Platform = {
 
 export default platform
 
-const passingOver = (cache: RegistryCache): RegistryCache => ({
-  get snapshot() {
-    return cache.snapshot && readable(cache.snapshot)
-  },
-  subscribe: cache.subscribe,
-  run: cache.run,
-  *fresh() {
-    const read = yield* cache.fresh()
-    return read.kind === 'ok' ? { ...read, value: readable(read.value) } : read
-  },
-})
+const passingOver = (cache: RegistryCache): RegistryCache =>
+  new VariedCache(cache, { shown: readable, fresh: () => fresh(cache) })
+
+function* fresh(cache: RegistryCache): ReturnType<RegistryCache['fresh']> {
+  const read = yield* cache.fresh()
+  return read.kind === 'ok' ? { ...read, value: readable(read.value) } : read
+}
 
 /** Who decides by a snapshot asks whether it is still the same. */
-const known = new WeakMap<Snapshot, Snapshot>()
+const known = notes<Snapshot, Snapshot>()
 
 function readable(snapshot: Snapshot): Snapshot {
   let seen = known.get(snapshot)

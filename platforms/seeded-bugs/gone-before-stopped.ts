@@ -28,13 +28,13 @@ function forgetting(manager: UnitManager): UnitManager {
       for (const name of removed) if (!all.some((unit) => unit.name === name)) removed.delete(name)
       return all.filter(({ name }) => !removed.has(name))
     },
-    *load(name, text) {
+    load(name, text) {
       removed.delete(name)
-      return yield* manager.load(name, text)
+      return manager.load(name, text)
     },
-    *unload(name) {
+    unload(name) {
       removed.add(name)
-      return yield* manager.unload(name)
+      return manager.unload(name)
     },
   }
 }

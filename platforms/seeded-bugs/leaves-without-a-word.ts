@@ -4,6 +4,8 @@ import { FLEET } from '../../src/fleet/fleetd.ts'
 import type { Session } from '../../src/fleet/session/session.ts'
 import type { Platform } from '../../src/machine/platform.ts'
 import { reference } from '../../src/machine/reference.ts'
+import type { Program } from '../../src/runtime/operation.ts'
+import { VariedSession } from './varied-parts.ts'
 
 const platform: Platform = {
   ...reference,
@@ -13,14 +15,6 @@ const platform: Platform = {
 
 export default platform
 
-const silent = (session: Session): Session => ({
-  get lease() {
-    return session.lease
-  },
-  get validUntil() {
-    return session.validUntil
-  },
-  subscribe: (mailbox, marginMs) => session.subscribe(mailbox, marginMs),
-  run: () => session.run(),
-  *leave() {},
-})
+const silent = (session: Session): Session => new VariedSession(session, { leave })
+
+function* leave(): Program<void> {}

@@ -7,6 +7,7 @@ import type { RegistryCache } from '../../src/fleet/registry/cache.ts'
 import { interestIn } from '../../src/fleet/registry/interest.ts'
 import type { Platform } from '../../src/machine/platform.ts'
 import { reference } from '../../src/machine/reference.ts'
+import { VariedCache } from './varied-parts.ts'
 
 const platform: Platform = {
   ...reference,
@@ -16,15 +17,11 @@ const platform: Platform = {
 
 export default platform
 
-const deaf = (cache: RegistryCache): RegistryCache => ({
-  get snapshot() {
-    return cache.snapshot
-  },
-  subscribe: (mailbox) =>
-    cache.subscribe(
-      mailbox,
-      interestIn(() => false),
-    ),
-  fresh: () => cache.fresh(),
-  run: () => cache.run(),
-})
+const deaf = (cache: RegistryCache): RegistryCache =>
+  new VariedCache(cache, {
+    subscribe: (mailbox) =>
+      cache.subscribe(
+        mailbox,
+        interestIn(() => false),
+      ),
+  })

@@ -5,6 +5,7 @@ import type { RegistryCache } from '../../src/fleet/registry/cache.ts'
 import type { Session } from '../../src/fleet/session/session.ts'
 import { Call, FirstOf, type Operation, type Program, Spawn } from '../../src/runtime/operation.ts'
 import { STORE_PORT, type StoreEnvelope, type StoreRequest } from '../../src/store/contract.ts'
+import { VariedCache, VariedSession } from './varied-parts.ts'
 
 export type Change = (request: StoreRequest) => StoreRequest
 
@@ -24,27 +25,15 @@ export function* withStoreCalls<T>(program: Program<T>, change: Change): Program
 }
 
 /** A cache of the registry whose requests are changed so. */
-export const withCacheCalls = (cache: RegistryCache, change: Change): RegistryCache => ({
-  get snapshot() {
-    return cache.snapshot
-  },
-  subscribe: cache.subscribe,
-  fresh: () => withStoreCalls(cache.fresh(), change),
-  run: () => withStoreCalls(cache.run(), change),
-})
+export const withCacheCalls = (cache: RegistryCache, change: Change): RegistryCache =>
+  new VariedCache(cache, {
+    fresh: () => withStoreCalls(cache.fresh(), change),
+    run: () => withStoreCalls(cache.run(), change),
+  })
 
 /** A session whose requests are changed so, until it is left. */
-export const withSessionCalls = (session: Session, change: Change): Session => ({
-  get lease() {
-    return session.lease
-  },
-  get validUntil() {
-    return session.validUntil
-  },
-  subscribe: (mailbox, marginMs) => session.subscribe(mailbox, marginMs),
-  run: () => withStoreCalls(session.run(), change),
-  leave: () => session.leave(),
-})
+export const withSessionCalls = (session: Session, change: Change): Session =>
+  new VariedSession(session, { run: () => withStoreCalls(session.run(), change) })
 
 function changed(operation: Operation<unknown>, change: Change): Operation<unknown> {
   if (operation instanceof Spawn) return new Spawn(operation.name, withStoreCalls(operation.program, change))
