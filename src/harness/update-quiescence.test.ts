@@ -60,6 +60,31 @@ describe('a machine is at rest', () => {
     expect(atRest({ kind: 'update.rolled-back', machine: 'm0', version: '1.1.0' }, begins, offered)).toBe(true)
     expect(atRest({ kind: 'update.installed', machine: 'm0', slot: 'b', version: '1.1.0' }, begins, offered)).toBe(true)
   })
+  describe('with an update in progress', () => {
+    const configured = (strategy: string): Fact => ({
+      kind: 'machine.configured',
+      machine: 'm0',
+      channel: 'alpha',
+      strategy,
+      window: null,
+    })
+    const offering = (version: string, updateTimeoutMs = 3_600_000): Fact => {
+      const catalogue = done(publish(FRESH, 'alpha', release(version)))
+      const groups = catalogue.groups.map((group) => ({ ...group, policy: { ...group.policy, updateTimeoutMs } }))
+      return { ...put, value: encodeCatalogue({ ...catalogue, groups }) }
+    }
+    const installed: Fact = { kind: 'update.installed', machine: 'm0', slot: 'b', version: '1.1.0' }
+    const told = [begins, checked({ track: 'alpha', result: 'denied', why: 'error-updateInProgressOnInstance' })]
+
+    test('where only an operator would reboot it into what it has installed', () =>
+      expect(atRest(configured('off'), offering('1.1.0'), installed, ...told)).toBe(true))
+    test.each([
+      ['it reboots by itself', [configured('off'), configured('etcd-lock'), offering('1.1.0'), installed]],
+      ['it has not installed it yet', [configured('off'), offering('1.1.0')]],
+      ['a newer one may take its place', [configured('off'), offering('1.2.0'), installed]],
+      ['its grant runs out within the trial', [configured('off'), offering('1.1.0', 5_000), installed]],
+    ])('not where %s', (_, facts) => expect(atRest(...facts, ...told)).toBe(false))
+  })
   test('once it has come to wait long before it tries a payload again that it refuses, and so is who waits for his turn', () => {
     const catalogue = done(publish(FRESH, 'alpha', release('1.1.0')))
     const quiescence = new UpdateQuiescence({ topology: bothOn('alpha'), tuning: QUICK_UPDATES })

@@ -11,6 +11,7 @@ import { decodeInstance, InstanceCorrupt } from '../updates/server/instance-code
 import { CATALOGUE_KEY, INSTANCES_PREFIX } from '../updates/server/keys.ts'
 
 const DISABLED = 'error-updatesDisabled'
+const IN_PROGRESS = 'error-updateInProgressOnInstance'
 
 /** Denials that last until an operator acts; the others are "not yet". */
 const FINAL: ReadonlySet<string | undefined> = new Set([
@@ -46,11 +47,18 @@ export class UpdateQuiescence {
   #offered: ReadonlyMap<string, string | undefined> = new Map()
   /** What they deny outside of office hours they may grant later, without an operator. */
   #tracksWithHours: ReadonlySet<string> = new Set()
+  /** Machines that do not reboot by themselves. */
+  readonly #stayUp: Set<MachineId>
+  /** No grant of theirs runs out of time while a trial lasts. */
+  #patientTracks: ReadonlySet<string> = new Set()
+  readonly #trialMs: number
 
   constructor({ topology: { machines }, tuning }: Pick<Setting, 'topology' | 'tuning'>) {
     this.#refusals = new Refusals(tuning.updates?.payloadBackoffMs ?? 0)
     this.#machines = new Set(machines.flatMap(({ id, channel }) => (channel === undefined ? [] : [id])))
     for (const id of this.#machines) this.pending.add(id)
+    this.#stayUp = new Set(machines.flatMap(({ id, strategy }) => (strategy === 'off' ? [id] : [])))
+    this.#trialMs = tuning.stormMs + tuning.settleMs
   }
 
   see(event: Event): void {
@@ -74,6 +82,8 @@ export class UpdateQuiescence {
         this.#asked.delete(event.machine)
         break
       case 'machine.configured':
+        if (event.strategy === 'off') this.#stayUp.add(event.machine)
+        else this.#stayUp.delete(event.machine)
         if (event.channel === null) this.pending.delete(event.machine)
         else this.#dirty(event.machine)
         break
@@ -125,6 +135,8 @@ export class UpdateQuiescence {
       this.#offered = new Map(catalogue.groups.map((group) => [group.track, versionFor(group)]))
       const open = catalogue.groups.filter(({ policy }) => policy.updatesEnabled && policy.officeHours)
       this.#tracksWithHours = new Set(open.map(({ track }) => track))
+      const patient = catalogue.groups.filter(({ policy }) => policy.updateTimeoutMs > this.#trialMs)
+      this.#patientTracks = new Set(patient.map(({ track }) => track))
     } catch (error) {
       if (!(error instanceof CatalogueCorrupt)) throw error // an operator's own edit says nothing
     }
@@ -160,6 +172,7 @@ export class UpdateQuiescence {
         // somebody else's server may stop a rollout that goes wrong, but none that has not begun
         const due = this.#told.dueTo(machine, track)
         if (due !== undefined && !this.#given.has(due)) return false
+        if (why === IN_PROGRESS) return this.#waitsForOperator(machine, track)
         return FINAL.has(why) && !(why === DISABLED && this.#tracksWithHours.has(track))
       }
       case 'update':
@@ -168,6 +181,14 @@ export class UpdateQuiescence {
       case 'no-answer':
         return false
     }
+  }
+
+  /** It has installed what its track is given, and the server hears no more of that until somebody reboots it. */
+  #waitsForOperator(machine: MachineId, track: string): boolean {
+    const due = this.#offered.get(track)
+    return (
+      this.#stayUp.has(machine) && this.#patientTracks.has(track) && due !== undefined && this.#doneOf(machine).has(due)
+    )
   }
 
   /** Its track is given a release that is refused, and the machine has refused it, too, or has to wait for its turn. */
