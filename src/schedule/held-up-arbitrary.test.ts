@@ -1,8 +1,18 @@
 import { expect, test } from '@jest/globals'
+import { runTrialNow } from '../harness/trial.ts'
+import { arrivesAfterMs } from '../history/late-call.ts'
+import { reference } from '../machine/reference.ts'
 import { QUICK } from '../machine/tuning.ts'
+import { simWorld } from '../worlds/sim/sim-world.ts'
 import { cluster } from './arbitrary.ts'
 import { fleetTimes } from './fleet-arbitrary.ts'
-import { changedWhileHeldUp, outlivesItsBoot, rebootedWhileHeldUp, takenBackAtOnce } from './held-up-arbitrary.ts'
+import {
+  changedWhileHeldUp,
+  outlivesItsBoot,
+  rebootedWhileHeldUp,
+  takenBackAtOnce,
+  takenBackWhileDown,
+} from './held-up-arbitrary.ts'
 import type { Schedule } from './schedule.ts'
 
 const { machines } = cluster({ both: 3 })
@@ -37,6 +47,33 @@ test('an order is taken back before the others, over their slow links, can have 
   }
   expect(slowed).toEqual(new Set(['m1', 'm1,m2']))
   expect(orders).toEqual(
+    new Set(['destroy-unit', 'unload-unit', ...['unload', 'stop', 'destroy'].map((verb) => `${verb}-unit,start-unit`)]),
+  )
+})
+
+test('an order is taken back while a daemon is down whose write is still on its way when the next one runs', () => {
+  const file = '[Service]\nExecStart=/bin/sleep infinity\n'
+  const steps = [{ when: { at: 100 }, do: 'start-unit', machine: 'm2', unit: 'db.service', file } as const]
+  const secondOrders = Array.from({ length: 50 }, (_, chance) => {
+    const all = [...steps, ...takenBackWhileDown({ ...schedule, steps }, chance)]
+    const { recording, judgement } = runTrialNow(simWorld, { ...schedule, steps: all }, reference)
+    expect(judgement.verdict).toBe('holds')
+    const { events } = recording
+    const second = events.find((event) => event.kind === 'step.applied' && event.step === all.length)
+    const back = second && events.find(({ kind, at }) => kind === 'fleet.started' && at > second.at)
+    const isOnItsWay = (event: (typeof events)[number]) =>
+      back && event.kind === 'answer.lost' && event.at < back.at && event.at + arrivesAfterMs(event) > back.at
+    return events.some(isOnItsWay)
+      ? [
+          all
+            .slice(-2)
+            .map((step) => step.do)
+            .filter((kind) => kind.endsWith('-unit'))
+            .join(),
+        ]
+      : []
+  })
+  expect(new Set(secondOrders.flat())).toEqual(
     new Set(['destroy-unit', 'unload-unit', ...['unload', 'stop', 'destroy'].map((verb) => `${verb}-unit,start-unit`)]),
   )
 })

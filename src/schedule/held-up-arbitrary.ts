@@ -3,11 +3,11 @@
 
 import { reboots } from '../actions/ask-reboot.ts'
 import { delayOf } from '../faults/slowed.ts'
-import { firstFleetOf, type MachineSpec, membersOf } from '../machine/topology.ts'
+import { firstFleetOf, membersOf } from '../machine/topology.ts'
 import { numbersFrom, pickingBy } from './chance.ts'
 import { FEW_MACHINES } from './few-machines.ts'
-import type { Schedule, Step } from './schedule.ts'
-import { RESTART_MS } from './ways.ts'
+import type { Schedule, Step, When } from './schedule.ts'
+import { lockCallsOf, RESTART_MS } from './ways.ts'
 
 const CHANGES = ['start-unit', 'stop-unit', 'unload-unit', 'destroy-unit'] as const
 
@@ -51,36 +51,87 @@ const TAKEN_BACK = [
   ['destroy-unit', 'start-unit'],
 ] as const
 
+interface TakenBack {
+  /** When the first order is given. */
+  readonly at: number
+  /** None where the schedule has that one already. */
+  readonly first: readonly Step[]
+  readonly second: (when: When) => Step
+  /** The machines that are not asked. */
+  readonly others: readonly string[]
+}
+
+/** Two such orders about the schedule's first unit. Undefined: it has none. */
+function takenBack(
+  { topology, tuning: { callTimeoutMs }, steps }: Schedule,
+  below: (bound: number) => number,
+): TakenBack | undefined {
+  const made = steps.find((step): step is Start => step.do === 'start-unit')
+  const [first, second] = TAKEN_BACK[below(TAKEN_BACK.length)] ?? []
+  if (!made || !('at' in made.when) || !first || !second || membersOf(topology).length === 0) return undefined
+  const { machine, unit } = made
+  const at = made.when.at + (first === 'start-unit' ? 0 : callTimeoutMs + below(2 * callTimeoutMs))
+  const order = (verb: typeof first | typeof second, when: When): Step =>
+    verb === 'start-unit' ? { ...made, when } : { when, do: verb, machine, unit }
+  return {
+    at,
+    first: first === 'start-unit' ? [] : [order(first, { at })],
+    second: (when) => order(second, when),
+    others: firstFleetOf(topology).filter((id) => id !== machine),
+  }
+}
+
 /**
  * An order is taken back at once, and other machines have slow links, one or all: what they do about the first comes after the second, and none
  * of their calls is given up.
  * @param chance as above
  */
-export function takenBackAtOnce(
-  { topology, tuning: { callTimeoutMs }, steps }: Schedule,
-  chance: number,
-): readonly Step[] {
+export function takenBackAtOnce(schedule: Schedule, chance: number): readonly Step[] {
   const below = numbersFrom(chance)
-  const made = steps.find((step): step is Start => step.do === 'start-unit')
-  const [first, second] = TAKEN_BACK[below(TAKEN_BACK.length)] ?? []
-  if (!made || !('at' in made.when) || !first || !second || membersOf(topology).length === 0) return []
-  const { machine, unit } = made
-  const at = made.when.at + (first === 'start-unit' ? 0 : callTimeoutMs + below(2 * callTimeoutMs))
+  const orders = takenBack(schedule, below)
+  if (orders === undefined) return []
+  const [{ at, first, second, others }, { callTimeoutMs }] = [orders, schedule.tuning]
   const delayMs = delayOf(callTimeoutMs / 6)
-  const order = (verb: typeof first | typeof second, when: Step['when']): Step =>
-    verb === 'start-unit' ? { ...made, when } : { when, do: verb, machine, unit }
-  const others = firstFleetOf(topology).filter((id) => id !== machine)
   return [
     ...others
       .slice(0, below(2) === 0 ? 1 : FEW_MACHINES)
-      .map((other): Step => ({ when: { at }, do: 'slow-link', machine: other, delayMs, forMs: callTimeoutMs })),
-    ...(first === 'start-unit' ? [] : [order(first, { at })]),
-    order(second, { at: at + below(3 * delayMs) }),
+      .map((machine): Step => ({ when: { at }, do: 'slow-link', machine, delayMs, forMs: callTimeoutMs })),
+    ...first,
+    second({ at: at + below(3 * delayMs) }),
   ]
 }
 
-/** The calls by which a machine takes a slot and gives it back. */
-const lockCallsOf = ({ strategy }: MachineSpec) => (strategy === 'fleetlock' ? 'requests' : 'writes')
+/** An order has a machine write little more than a unit's state and its claim. */
+const MOST_WRITES = 3
+
+/**
+ * The first writes about an order are held up, fleet crashes there, and the order is taken back before that runs again. A daemon waits for the end
+ * of its own calls, but knows nothing of those of the one before it.
+ * @param chance as above
+ */
+export function takenBackWhileDown(schedule: Schedule, chance: number): readonly Step[] {
+  const below = numbersFrom(chance + 189)
+  const orders = takenBack(schedule, below)
+  if (orders === undefined || orders.others.length === 0) return []
+  const [{ at, first, second, others }, { callTimeoutMs }] = [orders, schedule.tuning]
+  const count = 1 + below(MOST_WRITES)
+  const late = { calls: 'writes', applied: true, lateMs: callTimeoutMs + below(callTimeoutMs), count } as const
+  const last = { on: 'answer.lost', ...(count > 1 && { nth: count }) } as const
+  return [
+    ...others.slice(0, FEW_MACHINES).flatMap((machine): readonly Step[] => [
+      { when: { at }, do: 'lose-answer', machine, ...late, forMs: callTimeoutMs },
+      {
+        when: { ...last, machine, plusMs: 0 },
+        do: 'crash-daemon',
+        machine,
+        daemon: 'fleet',
+        forMs: RESTART_MS,
+      },
+    ]),
+    ...first,
+    second({ ...last, plusMs: below(RESTART_MS / 2) }),
+  ]
+}
 
 /**
  * A machine that has rebooted gives its lock back, which is held up; it is to reboot again at once, and then another machine of its

@@ -6,12 +6,18 @@
 import { reboots } from '../actions/ask-reboot.ts'
 import { mostDrawn, sparing } from '../actions/set-max.ts'
 import { hasFleet, membersOf } from '../machine/topology.ts'
-import { askedAfterHours } from './after-hours-arbitrary.ts'
+import { askedAfterHours, askedAtClosing } from './after-hours-arbitrary.ts'
 import { afterBadRelease } from './bad-release-arbitrary.ts'
 import { below, inTurn, oneOf, scattered } from './chance.ts'
 import { leasesEnded } from './ended-leases-arbitrary.ts'
 import { orderedGoingDown } from './going-down-arbitrary.ts'
-import { changedWhileHeldUp, outlivesItsBoot, rebootedWhileHeldUp, takenBackAtOnce } from './held-up-arbitrary.ts'
+import {
+  changedWhileHeldUp,
+  outlivesItsBoot,
+  rebootedWhileHeldUp,
+  takenBackAtOnce,
+  takenBackWhileDown,
+} from './held-up-arbitrary.ts'
 import {
   askedAlone,
   askedElsewhere,
@@ -120,11 +126,13 @@ const STORIES: readonly (readonly [Story, Share])[] = [
   [contradicted, oneIn(6, 60, 3)],
   [otherWindow, lots(9)],
   [askedAfterHours, oneIn(4, 187)],
+  [askedAtClosing, oneIn(4, 187, 1)],
   [switchedOn, oneIn(2, 184)],
   [askedElsewhere, oneIn(8, 64, 0)],
   [backAsGivenUp, oneIn(8, 64, 1)],
   [outOfTheBlue, oneIn(8, 64, 2)],
   [takenBackAtOnce, oneIn(8, 64, 3)],
+  [takenBackWhileDown, oneIn(8, 64, 7)],
   [garbledInUse, oneIn(18, 109)],
   [fleetRestarted, oneIn(8, 64, 6)],
   [turnedAway, oneIn(8, 64, 5)],

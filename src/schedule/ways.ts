@@ -3,7 +3,7 @@
 import { reboots } from '../actions/ask-reboot.ts'
 import type { Calls } from '../machine/control.ts'
 import type { Daemon } from '../machine/platform.ts'
-import { fleetOf, membersOf, type Topology, updatersOf } from '../machine/topology.ts'
+import { fleetOf, type MachineSpec, membersOf, type Topology, updatersOf } from '../machine/topology.ts'
 import type { TriggerEvent } from './schedule.ts'
 
 /** The steps of an update's way: to lose power at each of them is what two slots are for. */
@@ -47,6 +47,9 @@ export interface Way {
   /** What it asks of others on its way. */
   readonly calls: readonly Calls[]
 }
+
+/** The calls by which a machine takes a slot and gives it back. */
+export const lockCallsOf = ({ strategy }: MachineSpec) => (strategy === 'fleetlock' ? 'requests' : 'writes')
 
 /** Those that ask a FleetLock server for their slot. */
 const askingServers = ({ machines }: Topology): readonly string[] =>
