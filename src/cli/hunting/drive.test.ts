@@ -53,7 +53,7 @@ test('a unit that does not run leaves it undecided, however many schedules held 
 
 test('each bug once, also where several machines share the schedules', async () => {
   const platform = fileURLToPath(new URL('./three-bugs-fixture.ts', import.meta.url))
-  const job: HuntJob = { ...JOB, seed: 2, maxRuns: 130, platform, quiet: 'never' }
+  const job: HuntJob = { ...JOB, seed: 65, maxRuns: 130, platform, quiet: 'never' }
   const of = async (given: HuntJob, workers: number) => {
     await using threads = new HuntThreads(given, { quiet: true, workers })
     return huntedOf(await threads.outcome, threads.ended, given, { ...ABOUT, code: threads.code })
