@@ -57,6 +57,19 @@ describe('a machine that is lost', () => {
     expect([t.target('u.service'), t.claimed()]).toEqual(['a', 1])
   })
 
+  test('and signs off later, is given its time from then on, and not once more when the first time is over', () => {
+    const t = placed()
+    const gone = t.find('a')
+    gone.crash()
+    while (t.stored().has('machines/a/object')) t.pass(100)
+    t.pass(TTL_MS / 5)
+    t.run(gone.host, gone.parts.session.leave())
+    t.pass(TTL_MS - 100)
+    expect([t.stored().has('machines/a/last'), t.claimed()]).toEqual([false, 1])
+    t.pass(200)
+    expect(t.claimed()).toBe(0)
+  })
+
   test('loses more claims than one transaction frees', () => {
     const t = placed(Array.from({ length: 300 }, (_, i) => `old${i}.service`))
     t.find('a').crash()

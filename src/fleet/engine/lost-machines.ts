@@ -7,7 +7,7 @@
 import type { MachineId } from '../../history/event.ts'
 import type { Mailbox } from '../../runtime/mailbox.ts'
 import { now, type Program, receive, sleepUntil } from '../../runtime/operation.ts'
-import { type Compare, txn } from '../../store/contract.ts'
+import { type Compare, type LeaseId, txn } from '../../store/contract.ts'
 import { claimsOf } from '../placement/claims-of.ts'
 import { interestIn } from '../registry/interest.ts'
 import { jobKey, lastPresenceKey, LEADER_KEY, presenceKey } from '../registry/keys.ts'
@@ -23,6 +23,8 @@ interface Absence {
   readonly said: number
   /** When it is given up, in milliseconds since the run began. */
   readonly until: number
+  /** Its last session, as the cache showed it then. None: it had signed off. */
+  readonly session: LeaseId | undefined
 }
 
 /** The most claims that are freed at once: each takes a compare and an operation, and etcd allows 128. */
@@ -56,10 +58,13 @@ export function* giveUpLost(
       let absence = absences.get(id)
       if (snapshot && absence && absence.until <= (yield* now()) && (yield* giveUp(id, absence, snapshot, term)))
         continue
-      if (absence === undefined || absence.until <= (yield* now())) {
-        const found: Absence | undefined = yield* absenceOf(id, rules.keepsForMs(config))
-        if (found === undefined) absences.delete(id)
-        else if (found.said !== absence?.said) absences.set(id, (absence = found))
+      // if it signed off or was back, its time begins anew at once, and not when the old one is over
+      const session = snapshot?.machines.get(id)?.session
+      if (absence === undefined || absence.session !== session || absence.until <= (yield* now())) {
+        const found = yield* absenceOf(id, rules.keepsForMs(config))
+        absence = found && { ...(found.said === absence?.said ? absence : found), session }
+        if (absence === undefined) absences.delete(id)
+        else absences.set(id, absence)
       }
       const leftMs = (absence?.until ?? 0) - (yield* now())
       waitMs = Math.min(waitMs, leftMs > 0 ? leftMs : engineIntervalMs)
@@ -69,7 +74,7 @@ export function* giveUpLost(
 }
 
 /** Undefined: the machine is present, or the store did not answer. */
-function* absenceOf(machine: MachineId, keepsForMs: number): Program<Absence | undefined> {
+function* absenceOf(machine: MachineId, keepsForMs: number): Program<Omit<Absence, 'session'> | undefined> {
   const read = yield* readKeys(presenceKey(machine), lastPresenceKey(machine))
   if (read.kind !== 'ok') return undefined
   const [there, last] = read.value
