@@ -9,7 +9,6 @@ import { hasUpdates, membersOf, updatersOf } from '../machine/topology.ts'
 import { QUICK, QUICK_FLEET, QUICK_UPDATES, REALISTIC, type Tuning } from '../machine/tuning.ts'
 import { compareVersions } from '../updates/version.ts'
 import { cluster, scheduleArbitrary } from './arbitrary.ts'
-import { isFault } from './kinds.ts'
 import { type JsonSchema, jsonSchemaOf } from './schema-walk.ts'
 import { topologySchema } from './setting-schema.ts'
 import type { Schedule, Step } from './schedule.ts'
@@ -72,14 +71,14 @@ describe('drawn schedules', () => {
     expect(asksOfLate({ channel: 'alpha' }, QUICK_UPDATES)).toEqual([])
   })
 
-  test('a machine that changed its group is rebooted by hand, unless a store that is full or in trouble at first may have left that group open', () => {
+  test('a machine that changed its group is rebooted by hand, unless a store that is full, or whose members fail or reboot at first, may have left that group open', () => {
     const drawn = fc.sample(scheduleArbitrary({ pace: 'quick', updates: 'always', fleet: 'never' }), {
       seed: 1,
       numRuns: 1_500,
     })
     const mayFail = ({ steps, topology }: Schedule): boolean =>
       steps.some((step) => {
-        const isEarly = isFault(step) && 'at' in step.when && step.when.at < 100
+        const isEarly = 'at' in step.when && step.when.at < 100
         return step.do === 'fill-store' || (isEarly && 'machine' in step && membersOf(topology).includes(step.machine))
       })
     const byHand = (fails: boolean) =>
@@ -93,6 +92,12 @@ describe('drawn schedules', () => {
           ),
       )
     expect([byHand(false), byHand(true)]).toEqual([new Set([true]), new Set([false])])
+    // its own first reboot is no such reason
+    const movesMember = (schedule: Schedule): boolean =>
+      of(schedule, 'configure').some(
+        ({ text, machine }) => text?.includes('=closed') && membersOf(schedule.topology).includes(machine),
+      )
+    expect(drawn.filter((schedule) => movesMember(schedule) && !mayFail(schedule)).length).toBeGreaterThan(20)
   })
 
   test('a given cluster decides by its channels', () => {

@@ -2,8 +2,9 @@
 
 import { reboots } from '../actions/ask-reboot.ts'
 import { membersOf } from '../machine/topology.ts'
+import type { Tuning } from '../machine/tuning.ts'
 import { below, oneOf } from './chance.ts'
-import { isFault, namedBy } from './kinds.ts'
+import { namedBy } from './kinds.ts'
 import type { Schedule, Step } from './schedule.ts'
 
 /**
@@ -27,7 +28,7 @@ export function regrouped({ topology, tuning }: Schedule, chance: number): reado
   const closed = { do: 'set-max', group: CLOSED, max: 0 } as const
   return [
     { when: { at: 0 }, ...closed },
-    { when: { at: 0 }, do: 'ask-reboot', machine },
+    { when: { at: firstWriteMs(tuning) }, do: 'ask-reboot', machine },
     { when: { on: 'boot.started', machine, plusMs }, do: 'configure', machine, text: REGROUPING },
     ...(below(2, chance, 24) === 0 ? [] : [unheard]),
     { when: { on: 'boot.good', machine, plusMs: tuning.callTimeoutMs }, ...closed },
@@ -38,17 +39,17 @@ export function regrouped({ topology, tuning }: Schedule, chance: number): reado
 const CLOSED = 'closed'
 const REGROUPING = `LOCKSMITHD_GROUP=${CLOSED}\nREBOOT_STRATEGY=off\n`
 
+/** How long the group takes to be closed, at most, by a store that is well. A member that reboots meanwhile may take the write with it. */
+const firstWriteMs = ({ callTimeoutMs }: Tuning): number => Math.ceil(callTimeoutMs / 10)
+
 /**
- * A store that is full, or in trouble from the beginning, may fail to close the group both times, and in a hunt without `set-max` nobody
- * tries. A reboot by hand would then break promises on any platform.
+ * A store that is full, or whose members fail or reboot from the beginning, may fail to close the group both times, and in a hunt without
+ * `set-max` nobody tries. A reboot by hand would then break promises on any platform.
  */
 export function keptClosed({ topology, tuning, steps }: Schedule): readonly Step[] {
   const members = membersOf(topology)
   const hitsFirstWrite = (step: Step): boolean =>
-    isFault(step) &&
-    'at' in step.when &&
-    step.when.at < tuning.callTimeoutMs / 10 &&
-    namedBy(step).some((id) => members.includes(id))
+    'at' in step.when && step.when.at < firstWriteMs(tuning) && namedBy(step).some((id) => members.includes(id))
   const isTried = steps.some((step) => step.do === 'set-max')
   if (isTried && !steps.some((step) => step.do === 'fill-store' || hitsFirstWrite(step))) return steps
   const moved = steps.flatMap((step) => (step.do === 'configure' && step.text === REGROUPING ? [step.machine] : []))
