@@ -5,7 +5,7 @@ import { reboots } from '../actions/ask-reboot.ts'
 import { type MachineSpec, membersOf } from '../machine/topology.ts'
 import { hasHours } from '../machine/window.ts'
 import { numbersFrom, pickingBy } from './chance.ts'
-import { edgesOf, upMsOf } from './own-times.ts'
+import { edgesOf } from './own-times.ts'
 import type { Schedule, Step } from './schedule.ts'
 import { lockCallsOf } from './ways.ts'
 
@@ -19,9 +19,8 @@ export function askedAfterHours(schedule: Schedule, chance: number): readonly St
 
 /** The answer that grants its slot is held up: the window is open when it asks, and closed when it hears. */
 export function askedAtClosing(schedule: Schedule, chance: number): readonly Step[] {
-  const { callTimeoutMs, electionMs, stormMs } = schedule.tuning
-  // where machines are up before the store has a leader, the storm begins later
-  const closes = closesAt(schedule) - Math.max(0, 2 * electionMs - upMsOf(schedule))
+  const { callTimeoutMs, stormMs } = schedule.tuning
+  const closes = closesAt(schedule)
   if (closes >= stormMs || membersOf(schedule.topology).length === 0) return []
   const below = numbersFrom(chance + 188)
   // only one: they would wait for each other's slot

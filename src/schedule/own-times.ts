@@ -66,7 +66,8 @@ export function upMsOf(setting: Setting): number {
 /** When the windows of a cluster open and close in its storm, in milliseconds since that began. */
 export function edgesOf(setting: Setting): readonly number[] {
   const { topology, tuning, startsAt } = setting
-  const upMs = upMsOf(setting)
+  // the storm also waits for the store's first leader, which at a quick pace comes after the machines
+  const upMs = Math.max(upMsOf(setting), 2 * tuning.electionMs)
   const edges = windowEdges(topology, startsAt, upMs + tuning.stormMs)
   return edges.map((at) => at - upMs).filter((at) => at >= 0)
 }
