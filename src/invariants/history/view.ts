@@ -79,13 +79,15 @@ export function viewOf(setting: Setting, events: readonly Event[], expected = NO
 
 type Mutable<T> = { -readonly [Name in keyof T]: T[Name] }
 
-const READ = ['reboot.started', 'boot.good', 'lock.attempt', 'lock.attempt-ended', 'phase'] as const
+const READ = ['reboot.started', 'boot.started', 'boot.good', 'lock.attempt', 'lock.attempt-ended', 'phase'] as const
 
 class Reader {
   readonly reboots: Mutable<Reboot>[] = []
   readonly attempts: Mutable<Attempt>[] = []
   readonly phases = new Map<Phase, Event>()
   readonly #underWay = new Map<MachineId, Mutable<Reboot>[]>()
+  /** Of the machines that tell when a boot begins: whether a reboot has begun since. */
+  readonly #goingDown = new Map<MachineId, boolean>()
   readonly #open = new Map<string, Mutable<Attempt>>()
 
   read(event: EventOf<(typeof READ)[number]>): void {
@@ -94,9 +96,15 @@ class Reader {
         const reboot = { machine: event.machine, group: event.group, started: event, ended: undefined }
         this.reboots.push(reboot)
         this.#underWay.set(event.machine, [...(this.#underWay.get(event.machine) ?? []), reboot])
+        if (this.#goingDown.has(event.machine)) this.#goingDown.set(event.machine, true)
         break
       }
+      case 'boot.started':
+        this.#goingDown.set(event.machine, false)
+        break
       case 'boot.good': {
+        // the boot that is going down may yet be marked good, and the machine is no more back for that
+        if (this.#goingDown.get(event.machine) === true) break
         for (const reboot of this.#underWay.get(event.machine) ?? []) reboot.ended = event
         this.#underWay.delete(event.machine)
         break
