@@ -4,6 +4,7 @@
 // turns-arbitrary.ts they follow from the schedule's own seed, and take no draw from all the rest.
 
 import { reboots } from '../actions/ask-reboot.ts'
+import { WORKS_AND_ENDS } from '../actions/ensemble-arbitrary.ts'
 import { mostDrawn, sparing } from '../actions/set-max.ts'
 import { hasFleet, membersOf } from '../machine/topology.ts'
 import { askedAfterHours, askedAtClosing } from './after-hours-arbitrary.ts'
@@ -98,6 +99,10 @@ const losesOne = (step: Step): boolean =>
     ? step.forMs === undefined
     : ['replace-member', 'replace-machine', 'remove-machine'].includes(step.do)
 
+/** Only a unit that ends by itself shows whether a new daemon has taken it over, and few are such. */
+const startsJob = ({ steps }: Schedule): boolean =>
+  steps.some((step) => step.do === 'start-unit' && step.file?.includes(WORKS_AND_ENDS))
+
 const STORIES: readonly (readonly [Story, Share])[] = [
   [joined, () => true],
   [lowered, quarter(0)],
@@ -134,7 +139,7 @@ const STORIES: readonly (readonly [Story, Share])[] = [
   [takenBackAtOnce, oneIn(8, 64, 3)],
   [takenBackWhileDown, oneIn(8, 64, 7)],
   [garbledInUse, oneIn(18, 109)],
-  [fleetRestarted, oneIn(8, 64, 6)],
+  [fleetRestarted, (chance, schedule) => (startsJob(schedule) ? oneIn(2, 231) : oneIn(8, 64, 6))(chance, schedule)],
   [turnedAway, oneIn(8, 64, 5)],
   [stoppedAtRest, oneIn(2, 102)],
   [outlivesItsBoot, oneIn(16, 66)],
