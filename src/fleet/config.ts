@@ -23,6 +23,8 @@ export interface FleetTuning {
   readonly drainMs: number
   /** How many keys a daemon reads in one call when it fills its cache. Absent: as many as fit into an answer of the store. */
   readonly pageKeys?: number | undefined
+  /** How long an order takes to reach the unit manager, and its answer to come back. Absent: no time is added. */
+  readonly orderMs?: number | undefined
 }
 
 export interface FleetConfig {

@@ -10,7 +10,8 @@ const WITHIN_MS = 5000
 const ACTIVATING = { load: 'loaded', active: 'activating', sub: 'start' } as const
 const RUNNING = { load: 'loaded', active: 'active', sub: 'running' } as const
 
-test('an app that does not answer is waited for anew once it has been away', () => {
+/** A machine whose daemon runs one unit. */
+function running() {
   const { m0, pass, create } = agentTrial()
   const handle = new FleetHandle(configOf('m0'), FLEET, () => m0.manager)
   const isReady = (): boolean => {
@@ -28,6 +29,11 @@ test('an app that does not answer is waited for anew once it has been away', () 
   pass(1000)
   create(UNIT, 'launched')
   pass(1000)
+  return { m0, pass, handle, isReady }
+}
+
+test('an app that does not answer is waited for anew once it has been away', () => {
+  const { m0, pass, isReady } = running()
   m0.does(m0.manager.answer(UNIT, false))
   pass(100)
   expect(isReady()).toBe(false)
@@ -39,4 +45,13 @@ test('an app that does not answer is waited for anew once it has been away', () 
   expect(isReady()).toBe(false)
   pass(WITHIN_MS)
   expect(isReady()).toBe(true)
+})
+
+test('a machine that is going down is not ready, though its units have had their turn', () => {
+  const { m0, handle, isReady } = running()
+  expect(isReady()).toBe(true)
+  m0.manager.slow.add(UNIT)
+  m0.does(handle.shutDown())
+  m0.does(m0.manager.show(UNIT, { load: 'loaded', active: 'inactive', sub: 'dead' }, true))
+  expect(isReady()).toBe(false)
 })

@@ -15,6 +15,7 @@ import type { FleetConfig } from './config.ts'
 import type { FleetParts } from './daemon.ts'
 import { fleetEngine } from './engine/engine.ts'
 import { checkedManager } from './manager/checked-manager.ts'
+import { slowManager } from './manager/slow-manager.ts'
 import type { OpenManager, UnitManager } from './manager/manager.ts'
 import type { RegistryCache } from './registry/cache.ts'
 import { openRegistryCache } from './registry/registry-cache.ts'
@@ -61,8 +62,10 @@ export class FleetHandle {
     this.#config = config
     this.#pieces = pieces
     this.manager = openManager({ stopTimeoutMs: config.tuning.stopTimeoutMs, machine: config.machine })
+    const { orderMs } = config.tuning
+    if (orderMs !== undefined) this.#handedOut = slowManager(checkedManager(this.manager), orderMs)
     // the compiler has checked the calls of our own agent
-    this.#handedOut = pieces.agent === FLEET.agent ? this.manager : checkedManager(this.manager)
+    else this.#handedOut = pieces.agent === FLEET.agent ? this.manager : checkedManager(this.manager)
   }
 
   /** Runs until it is cancelled. */
@@ -85,7 +88,8 @@ export class FleetHandle {
    * hold up the others for ever
    */
   *isReady(answersWithinMs: number = ANSWERS_WITHIN_MS): Program<boolean> {
-    const readiness = this.#parts === undefined ? 'away' : yield* clusterReadiness(this.#parts)
+    // a unit that was stopped for a shutdown would look as if it had had its turn
+    const readiness = this.#parts === undefined || this.#leaving ? 'away' : yield* clusterReadiness(this.#parts)
     if (readiness !== 'silent') {
       this.#silentSince = undefined
       return readiness === 'back'

@@ -64,5 +64,8 @@ test('a few times that are not those of the pace are named, and times of their o
   expect(linesWith({ ...QUICK, bootMs: 40, fleet })).toEqual([
     'times: bootMs 40 (usually 200), fleet.fenceMs 2500 (usually 500)',
   ])
+  expect(linesWith({ ...QUICK, fleet: { ...QUICK_FLEET, orderMs: 10 } })).toEqual([
+    'times: fleet.orderMs 10 (usually 0)',
+  ])
   for (const tuning of [QUICK, REALISTIC, LEISURELY]) expect(linesWith(tuning)).toEqual([])
 })

@@ -60,7 +60,12 @@ function traitsOf(spec: MachineSpec): string {
 /** `times: fleet.fenceMs 25000 (usually 5000)` */
 function timeLines(tuning: Tuning): readonly string[] {
   const odd = oddTimesIn(tuning).map(({ time, value, usual }) => `${time.path} ${value} (usually ${usual})`)
-  return odd.length === 0 || odd.length > MOST_ODD_TIMES ? [] : [`times: ${odd.join(', ')}`]
+  const orderMs = tuning.fleet?.orderMs
+  const named = [
+    ...(odd.length > MOST_ODD_TIMES ? [] : odd),
+    ...(orderMs ? [`fleet.orderMs ${orderMs} (usually 0)`] : []),
+  ]
+  return named.length === 0 ? [] : [`times: ${named.join(', ')}`]
 }
 
 /** `b.service (step 2): Conflicts=a.service; ExecStart=/usr/bin/app` */

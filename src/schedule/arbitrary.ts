@@ -31,6 +31,7 @@ import { asRollingReboot } from './rolling-reboot-arbitrary.ts'
 import { asSeveralLost } from './several-lost-arbitrary.ts'
 import { asRounds } from './rounds-arbitrary.ts'
 import { withSameId } from './same-id-arbitrary.ts'
+import { withSlowOrders } from './slow-orders-arbitrary.ts'
 import { withSmallPages } from './small-pages-arbitrary.ts'
 import type { Schedule, Step } from './schedule.ts'
 import { stepsArbitrary } from './steps-arbitrary.ts'
@@ -148,7 +149,9 @@ function schedulesOf(options: ScheduleOptions): fc.Arbitrary<Schedule> {
         const own = withItsPolicy(goOn(schedule))
         return withinFleetLock({ ...own, steps: [...stepsFor(limits), ...own.steps] })
       }
-      const varied = withSmallPages(withSameId(options.turns === true ? apartInTurns(schedule) : schedule))
+      const varied = withSlowOrders(
+        withSmallPages(withSameId(options.turns === true ? apartInTurns(schedule) : schedule)),
+      )
       return withinFleetLock(goOn(withTimeForFloors(isAnyPace ? withOtherTimes(varied) : varied)))
     })
   const storiesOn = (setting: Setting) => stepsArbitrary({ ...setting, edges: edgesOf(setting) }, maxSteps ?? 12, units)

@@ -45,7 +45,11 @@ describe('drawn schedules with fleet', () => {
         expect(firstMade(steps)?.when).toEqual({ at: expect.any(Number) })
         const usual = oddTimesIn(tuning).reduce((times, odd) => odd.time.set(times, odd.usual), tuning)
         expect(oddTimesIn(tuning).length).toBeLessThanOrEqual(MOST_ODD_TIMES)
-        expect([QUICK_FLEET, REALISTIC_FLEET]).toContainEqual({ ...usual.fleet, pageKeys: undefined })
+        expect([QUICK_FLEET, REALISTIC_FLEET]).toContainEqual({
+          ...usual.fleet,
+          pageKeys: undefined,
+          orderMs: undefined,
+        })
       }),
     )
   })

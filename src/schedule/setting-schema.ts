@@ -142,6 +142,14 @@ export const tuningSchema = z.strictObject({
         .describe(
           'How many keys a daemon reads in one call when it fills its copy of the registry, 500 unless it is given',
         ),
+      orderMs: z
+        .int()
+        .min(1)
+        .max(10_000)
+        .optional()
+        .describe(
+          'How long an order to load, start or stop a unit takes to reach systemd, and its answer to come back. Absent: no time is added',
+        ),
     })
     .optional()
     .describe('The times of fleet, needed where a machine runs units. Absent: there are none'),

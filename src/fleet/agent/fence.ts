@@ -41,6 +41,8 @@ function forgetClaims(memory: AgentMemory, units: readonly ManagedUnit[]): reado
   const guarded = guardedUnits(memory, units)
   const lost = units.filter((unit) => guarded.has(unit.name) && mayRun(unit)).map(({ name }) => name)
   for (const name of lost) memory.fenced.add(name)
+  // a start that is on its way must not find the fence open again, with its claims forgotten
+  if (memory.starting !== undefined && guarded.has(memory.starting)) memory.fenced.add(memory.starting)
   for (const name of guarded) memory.asked.delete(name)
   memory.claims.clear()
   memory.releasing.clear()
@@ -104,9 +106,9 @@ export function* tellFence(parts: FleetParts, memory: AgentMemory, rules: FenceR
   yield* manager.allow(guarded, withSession ? fenceOf(parts, rules) : NEVER)
 }
 
-function forgetDead({ fenced }: AgentMemory, units: readonly ManagedUnit[]): void {
+function forgetDead({ fenced, starting }: AgentMemory, units: readonly ManagedUnit[]): void {
   const running = new Set(units.filter(mayRun).map(({ name }) => name))
-  for (const name of fenced) if (!running.has(name)) fenced.delete(name)
+  for (const name of fenced) if (!running.has(name) && name !== starting) fenced.delete(name)
 }
 
 /** Gives units a deadline that does not depend on the session, unless they are the same as last time. */

@@ -40,6 +40,8 @@ export interface AgentMemory {
   toldBarred: string
   /** Units that keep the deadline which the agent before gave them, while this one has yet to get their claims. */
   readonly inherited: Set<UnitName>
+  /** The unit whose start is ordered, while the manager has not answered. */
+  starting: UnitName | undefined
   /** Files were put there or went since the last reload. An agent that has just begun cannot tell. */
   filesChanged: boolean
   /** The last pass left something undone: the next one follows after `agentIntervalMs`, even if nothing changes. */
@@ -65,6 +67,7 @@ export const freshMemory = (): AgentMemory => ({
   toldExempt: '',
   toldBarred: '',
   inherited: new Set(),
+  starting: undefined,
   filesChanged: true,
   retryNeeded: false,
   lacksFile: false,

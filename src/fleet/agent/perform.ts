@@ -27,7 +27,10 @@ export function* perform(
   tasks: readonly AgentTask[],
   snapshot: Snapshot,
 ): Program<void> {
+  const { lease } = parts.session
   for (const task of tasks) {
+    // orders take their time, and the machine may have been away meanwhile: what it knew before is no reason any more (wanted.ts)
+    if (parts.session.lease !== lease) return
     if (task.kind === 'reload-unit-files') {
       if (!memory.filesChanged) continue // a unit that is being unloaded keeps its file until it has stopped
       memory.filesChanged = false
@@ -146,8 +149,11 @@ const OPERATIONS: { readonly [Kind in UnitTask['kind']]: Operation<Kind> } = {
       return undefined
     }
     yield* tellFence(parts, memory, rules)
+    memory.starting = name
     const outcome = yield* manager.start(name)
-    if (rules.failureOf(outcome) === undefined) memory.asked.set(name, 'start')
+    memory.starting = undefined
+    // what the fence has killed meanwhile has to be started again
+    if (rules.failureOf(outcome) === undefined && !memory.fenced.has(name)) memory.asked.set(name, 'start')
     return outcome
   },
 }

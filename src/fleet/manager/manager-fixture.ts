@@ -92,6 +92,13 @@ export class ManagerBench {
     return ending.value
   }
 
+  /** Begins a program that takes its time; returns what ends it, as a crash does. */
+  begin(program: Program<void>): () => void {
+    const { kernel } = this.#runner
+    const task = kernel.start('order', this.#host, program)
+    return () => kernel.drop(task)
+  }
+
   /** What fleet's agent does for a unit that is to run. */
   launch(name: string, text: string): Outcome<void> {
     this.do(this.manager.load(name, text))

@@ -7,6 +7,7 @@ import { QUICK, QUICK_UPDATES, REALISTIC, REALISTIC_UPDATES, type Tuning } from 
 import { fleetTimes } from '../../schedule/fleet-arbitrary.ts'
 import { namedBy, notApplicable, renamed } from '../../schedule/kinds.ts'
 import type { Schedule, Step } from '../../schedule/schedule.ts'
+import { slowOrderMs } from '../../schedule/slow-orders-arbitrary.ts'
 import type { Search } from './search.ts'
 import { withOneWindow } from './windows.ts'
 
@@ -205,7 +206,12 @@ export function plainTuning(search: Search): void {
   const quick = quickFor(best.topology)
   const measures = [() => 1, ...PACES]
   // one that needs production's times seldom needs the longer storm that was drawn with them
-  const tunings = [quick, ...withPagesOf(best.tuning, quick), realisticFor(best.topology), ...withoutPages(best.tuning)]
+  const tunings = [
+    quick,
+    ...withExtrasOf(best.tuning, quick),
+    realisticFor(best.topology),
+    ...withoutAnExtra(best.tuning),
+  ]
   tunings.some((tuning) =>
     measures.some((of) =>
       search.try({ ...best, tuning, steps: best.steps.map((step) => scaled(step, of(tuning) / of(best.tuning))) }),
@@ -220,14 +226,24 @@ export function usualTimes(search: Search): void {
   }
 }
 
-/** A find may need its small pages and not its times, or the other way round. */
-const withPagesOf = ({ fleet: own }: Tuning, { fleet, ...others }: Tuning): readonly Tuning[] =>
-  fleet && own?.pageKeys !== undefined ? [{ ...others, fleet: { ...fleet, pageKeys: own.pageKeys } }] : []
+/** What no pace has: small pages and slow orders. A find may need one of them and not its times, or the other way round. */
+const extrasIn = ({ fleet }: Tuning) => (['pageKeys', 'orderMs'] as const).filter((name) => fleet?.[name] !== undefined)
 
-function withoutPages(tuning: Tuning): readonly Tuning[] {
-  if (tuning.fleet?.pageKeys === undefined) return []
-  const { pageKeys: _, ...fleet } = tuning.fleet
-  return [{ ...tuning, fleet }]
+function withExtrasOf(own: Tuning, { fleet, ...others }: Tuning): readonly Tuning[] {
+  const { pageKeys, orderMs } = own.fleet ?? {}
+  if (fleet === undefined || extrasIn(own).length === 0) return []
+  const extras = { ...(pageKeys && { pageKeys }), ...(orderMs && { orderMs: slowOrderMs(others) }) }
+  return [{ ...others, fleet: { ...fleet, ...extras } }]
+}
+
+function withoutAnExtra(tuning: Tuning): readonly Tuning[] {
+  const { fleet: own } = tuning
+  if (own === undefined) return []
+  return extrasIn(tuning).map((name) => {
+    const fleet = { ...own }
+    delete fleet[name]
+    return { ...tuning, fleet }
+  })
 }
 
 const PACES: readonly ((tuning: Tuning) => number)[] = [

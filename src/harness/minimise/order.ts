@@ -40,6 +40,7 @@ const MEASURES: readonly ((schedule: Schedule) => number)[] = [
   ({ tuning }) => oddTimesIn(tuning).length,
   ({ tuning }) => tuning.bootMs,
   ({ tuning }) => (tuning.fleet?.pageKeys === undefined ? 0 : 1),
+  ({ tuning }) => tuning.fleet?.orderMs ?? 0,
   ({ topology }) => sum(topology.machines, ({ window, blackout }) => (window?.also || blackout ? 1 : 0)),
   ({ topology }) => sum(topology.machines, ({ window }) => (window ? parseGoDuration(window.length) : 0)),
   ({ startsAt }) => (startsAt === undefined ? 0 : rankIn(STARTS, startsAt)),

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals'
 import type { Event } from '../../history/event.ts'
-import { QUICK, REALISTIC } from '../../machine/tuning.ts'
+import { QUICK, QUICK_FLEET, REALISTIC, REALISTIC_FLEET } from '../../machine/tuning.ts'
 import { cluster } from '../../schedule/arbitrary.ts'
 import type { Schedule } from '../../schedule/schedule.ts'
 import { minimise } from './minimise.ts'
@@ -31,6 +31,17 @@ test.each([1_882_686, 2_500_000])(
     expect(schedule.tuning.stormMs).toBe(2 * REALISTIC.stormMs)
   },
 )
+
+test.each([
+  ['slow orders', 'orderMs', { orderMs: 10 }],
+  ['small pages', 'pageKeys', { pageKeys: 5 }],
+] as const)('a find that needs %s keeps those alone, at the quick pace', (_, name, kept) => {
+  const plain = onOneMachine([], { ...REALISTIC, fleet: { ...REALISTIC_FLEET, orderMs: 50, pageKeys: 5 } })
+  const machines = plain.topology.machines.map((spec) => ({ ...spec, fleet: { metadata: {} } }))
+  const fails = ({ tuning }: Schedule): boolean => tuning.fleet?.[name] !== undefined
+  const { schedule } = minimise({ ...plain, topology: { machines } }, fails, { keepTopology: false })
+  expect(schedule.tuning.fleet).toEqual({ ...QUICK_FLEET, ...kept })
+})
 
 test('the storm of a cluster of one’s own stays as it is', () => {
   expect(shrunkStormMs(83_400, true)).toBe(83_400)
