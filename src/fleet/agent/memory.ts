@@ -30,7 +30,7 @@ export interface AgentMemory {
   readonly unloading: Set<UnitName>
   /** The units as they were loaded. */
   readonly files: Map<UnitName, Unit>
-  /** Units that were killed when the session was lost, and may still be alive. */
+  /** Units that were killed when the session was lost, and may still be alive; or whose start was on its way then, and still is. */
   readonly fenced: Set<UnitName>
   /** What `tellFence` told the manager last: the units with a deadline, and whether it is the session's or has passed. */
   toldDeadline: { readonly units: string; readonly withSession: boolean } | undefined

@@ -11,7 +11,7 @@ import type { UnitManager } from './manager.ts'
 export function slowManager(manager: UnitManager, orderMs: number): UnitManager {
   const slowly = <Given extends unknown[], Answer>(order: (...given: Given) => Program<Answer>) =>
     function* (...given: Given): Program<Answer> {
-      const ordered = order(...given)
+      const ordered = order(...given) // nothing is done yet, but a wrong argument throws at once
       yield* sleep(orderMs)
       const answer = yield* ordered
       yield* sleep(orderMs)
