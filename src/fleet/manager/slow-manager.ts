@@ -9,14 +9,10 @@ import type { UnitManager } from './manager.ts'
  * @param orderMs how long each order takes to arrive, and its answer to come back. One whose agent ends before it arrives is lost
  */
 export function slowManager(manager: UnitManager, orderMs: number): UnitManager {
-  const slowly = <Given extends unknown[], Answer>(order: (...given: Given) => Program<Answer>) =>
-    function* (...given: Given): Program<Answer> {
-      const ordered = order(...given) // nothing is done yet, but a wrong argument throws at once
-      yield* sleep(orderMs)
-      const answer = yield* ordered
-      yield* sleep(orderMs)
-      return answer
-    }
+  const slowly =
+    <Given extends unknown[], Answer>(order: (...given: Given) => Program<Answer>) =>
+    (...given: Given): Program<Answer> =>
+      overBus(order(...given), orderMs) // nothing is done yet, but a wrong argument throws at once
   const { load, unload, reload, start, stop } = manager
   return {
     ...manager,
@@ -26,4 +22,11 @@ export function slowManager(manager: UnitManager, orderMs: number): UnitManager 
     start: slowly(start),
     stop: slowly(stop),
   }
+}
+
+function* overBus<Answer>(order: Program<Answer>, orderMs: number): Program<Answer> {
+  yield* sleep(orderMs)
+  const answer = yield* order
+  yield* sleep(orderMs)
+  return answer
 }
