@@ -32,3 +32,18 @@ test('but once the next boot is good', () =>
     kind: 'holds',
     judged: 1,
   }))
+
+/** A FleetLock server takes and gives back the slots of all boots. */
+const ofClient = () => new LockStory(3, 'fleetlock').start('m0', 'a', '1.0.0')
+const kindOf = (story: LockStory) => about(story.judged(), 'lock-held-through-boot')?.kind
+
+test('a client of FleetLock may not give its slot back before the next boot is good', () => {
+  const rebooted = () => ofClient().good('m0').acquire('m0').begin('m0').off('m0').start('m0', 'a', '1.0.0')
+  expect(kindOf(rebooted().release('m0').good('m0'))).toBe('violated')
+  expect(kindOf(rebooted().good('m0').release('m0'))).toBe('holds')
+})
+
+test('but one that it has not rebooted with', () => {
+  const story = ofClient().acquire('m0').begin('m0').off('m0').unlock('m0').start('m0', 'a', '1.0.0')
+  expect(kindOf(story.acquire('m0').release('m0').good('m0'))).toBe('holds')
+})

@@ -6,6 +6,7 @@ import { eventsOf } from '../history/kinds.ts'
 import { memoised } from '../history/memo.ts'
 import { clock } from '../history/clock.ts'
 import { machineTimelines, timelinesBy } from '../history/timelines.ts'
+import { toldBy } from '../history/told-by.ts'
 import { type Attempt, grantOf, type Reboot, type View } from '../history/view.ts'
 import { needsLock } from './overlap.ts'
 
@@ -47,7 +48,7 @@ const goodMarks = memoised((view) => {
  * boot.
  */
 function wasGood(view: View, begun: EventOf<'lock.attempt'>, holder: string): boolean {
-  if (!begun.source.startsWith(`${FLEETLOCK_HOST}.`)) {
+  if (toldBy(begun) !== FLEETLOCK_HOST) {
     const { good, ending } = goodMarks(view)
     return (good.get(begun.source) ?? Infinity) < begun.seq && begun.seq < (ending.get(begun.source) ?? Infinity)
   }
@@ -61,7 +62,8 @@ const turnsOf = machineTimelines('boot.good', 'reboot.started')
  * Whether the boot gives back what it has taken itself, and has not begun to reboot with it: an operator who reboots it by hand, and is
  * not told that it has the slot, leaves none behind.
  */
-function tookItself(view: View, { version }: Explanation, { source, seq }: EventOf<'lock.attempt'>, holder: string) {
+function tookItself(view: View, { version }: Explanation, release: EventOf<'lock.attempt'>, holder: string): boolean {
+  const { source, seq, at } = release
   const taken = explanations(view).findLast(
     (each) =>
       each.version.group === version.group &&
@@ -75,7 +77,11 @@ function tookItself(view: View, { version }: Explanation, { source, seq }: Event
     begun.group === version.group &&
     begun.base === taken?.version.previousRevision
   const isIts = taken?.attempt?.begun.source === source || view.attempts.some(mayBeIts)
-  return isIts && seq < (goodMarks(view).ending.get(source) ?? Infinity)
+  if (toldBy(release) !== FLEETLOCK_HOST) return isIts && seq < (goodMarks(view).ending.get(source) ?? Infinity)
+  // a server acts for every boot alike, so only the reboots tell them apart
+  const reboot = rebootsOf(view, holder).lastUntil(at)
+  const takenAt = (taken?.attempt?.begun ?? taken?.version.event)?.at ?? 0
+  return reboot === undefined || reboot.started.at < takenAt || (reboot.ended?.at ?? Infinity) <= at
 }
 
 /** Those that went by a slot, by machine. */
