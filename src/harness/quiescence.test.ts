@@ -63,3 +63,14 @@ test('a machine that stands by is not waited for until it is added, nor one that
   expect(seen({ ...answered, step: 2, does: 'remove m1 from the cluster' })).toBe(false)
   expect(seen({ kind: 'machine.off', machine: 'm1', why: 'shutdown' })).toBe(true)
 })
+
+test('a boot that is marked good while it goes down does not bring the cluster to rest', () => {
+  const quiescence = new Quiescence(schedule)
+  quiescence.see(event({ kind: 'boot.started', machine: 'm0', boot: 1 }))
+  quiescence.see(event({ kind: 'reboot.started', machine: 'm0', group: '', strategy: 'etcd-lock', revision: null }))
+  quiescence.see(good)
+  expect(quiescence.quiet).toBe(false)
+  quiescence.see(event({ kind: 'boot.started', machine: 'm0', boot: 2 }))
+  quiescence.see(event({ kind: 'boot.good', machine: 'm0', boot: 2 }))
+  expect(quiescence.quiet).toBe(true)
+})

@@ -4,6 +4,7 @@
 
 import { actionOf } from '../actions/index.ts'
 import type { Event, MachineId } from '../history/event.ts'
+import { GoingDown } from '../history/going-down.ts'
 import { arrivesAfterMs } from '../history/late-call.ts'
 import { decodeIfSound, groupOfKey } from '../locksmith/semaphore.ts'
 import type { Setting } from '../machine/setting.ts'
@@ -21,6 +22,7 @@ export class Quiescence {
   readonly #bootNotGood = new Set<MachineId>()
   /** Those that have yet to begin their first boot. */
   readonly #neverBooted = new Set<MachineId>()
+  readonly #goingDown = new GoingDown()
   readonly #wanted = new Set<MachineId>()
   readonly #lost = new Set<MachineId>()
   readonly #holders = new Map<string, readonly MachineId[]>()
@@ -55,6 +57,7 @@ export class Quiescence {
     this.#stops.see(event)
     this.#ends.see(event)
     this.#starts.see(event)
+    this.#goingDown.see(event)
     switch (event.kind) {
       case 'answer.lost':
         this.#healedAt = Math.max(this.#healedAt, event.at + arrivesAfterMs(event))
@@ -68,7 +71,7 @@ export class Quiescence {
         this.#wanted.delete(event.machine) // a reboot of any kind is what was asked for
         break
       case 'boot.good':
-        this.#bootNotGood.delete(event.machine)
+        if (!this.#goingDown.has(event.machine)) this.#bootNotGood.delete(event.machine)
         break
       case 'reboot.asked':
         this.#wanted.add(event.machine)

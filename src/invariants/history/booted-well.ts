@@ -1,6 +1,7 @@
 // Is a machine healthy at the end of a history?
 
 import type { MachineId } from '../../history/event.ts'
+import { isLateMark } from './late-marks.ts'
 import { traceOf } from './traces.ts'
 import type { View } from './view.ts'
 
@@ -10,5 +11,5 @@ export function bootedWell(view: View, machine: MachineId): number | undefined {
     ({ kind }) =>
       kind === 'boot.good' || kind === 'boot.started' || kind === 'reboot.started' || kind === 'machine.off',
   )
-  return last?.kind === 'boot.good' ? last.at : undefined
+  return last?.kind === 'boot.good' && !isLateMark(view, last) ? last.at : undefined
 }

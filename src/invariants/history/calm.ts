@@ -6,6 +6,7 @@ import type { EventOf, MachineId } from '../../history/event.ts'
 import type { Tuning } from '../../machine/tuning.ts'
 import type { TakenOut } from './expected.ts'
 import { eventsAmong, eventsOf } from './kinds.ts'
+import { isLateMark } from './late-marks.ts'
 import { leavesFrom } from './leaving.ts'
 import { memoised } from './memo.ts'
 import { revokedBetween } from './revocations.ts'
@@ -168,7 +169,7 @@ const disturbances = memoised((view): Spans<Disturbance> => {
   }
   for (const event of eventsAmong(view, ...TELLING)) {
     const turn = turnOf(event, faults)
-    if (!turn) continue
+    if (!turn || isLateMark(view, event)) continue
     const isEndOfFault = event.kind === 'step.witnessed' && !turn.begins
     set(turn, event.at + (isEndOfFault ? (view.expected.lingersMs.get(event.step) ?? 0) : 0))
   }

@@ -3,6 +3,7 @@
 
 import type { Event, EventOf, FactKind, MachineId } from '../../history/event.ts'
 import { eventsAmong, eventsOf } from './kinds.ts'
+import { isLateMark } from './late-marks.ts'
 import { memoised } from './memo.ts'
 import { Timeline } from './timeline.ts'
 import type { View } from './view.ts'
@@ -29,10 +30,11 @@ export const timelinesOf = <K extends FactKind>(
 ): Timelines<EventOf<K>> =>
   timelinesBy((view) => Map.groupBy(eventsOf(view, kind), (event) => subjectOf(event, view)), timeOf)
 
-/** By the name of the machine that they tell of. */
+/** By the name of the machine that they tell of. Without the good marks of boots that were going down. */
 export const machineTimelines = <K extends FactKind>(...kinds: K[]): Timelines<EventOf<K>> =>
   timelinesBy(
-    (view) => Map.groupBy(eventsAmong(view, ...kinds), nameOf),
+    (view) =>
+      Map.groupBy(eventsAmong(view, ...kinds), (event) => (isLateMark(view, event) ? undefined : nameOf(event))),
     ({ at }) => at,
   )
 

@@ -5,6 +5,7 @@
 // alone orders, and only as well as the recorder's clocks do. So what hangs on the store's order is judged by revision.
 
 import type { Event, EventOf, MachineId, Phase } from '../../history/event.ts'
+import { GoingDown } from '../../history/going-down.ts'
 import { decode, FRESH, groupOfKey, ROOT, type Semaphore, SemaphoreCorrupt } from '../../locksmith/semaphore.ts'
 import type { Setting } from '../../machine/setting.ts'
 import { forTheSlowest } from '../../machine/tuning.ts'
@@ -86,25 +87,22 @@ class Reader {
   readonly attempts: Mutable<Attempt>[] = []
   readonly phases = new Map<Phase, Event>()
   readonly #underWay = new Map<MachineId, Mutable<Reboot>[]>()
-  /** Of the machines that tell when a boot begins: whether a reboot has begun since. */
-  readonly #goingDown = new Map<MachineId, boolean>()
+  readonly #goingDown = new GoingDown()
   readonly #open = new Map<string, Mutable<Attempt>>()
 
   read(event: EventOf<(typeof READ)[number]>): void {
+    this.#goingDown.see(event)
     switch (event.kind) {
       case 'reboot.started': {
         const reboot = { machine: event.machine, group: event.group, started: event, ended: undefined }
         this.reboots.push(reboot)
         this.#underWay.set(event.machine, [...(this.#underWay.get(event.machine) ?? []), reboot])
-        if (this.#goingDown.has(event.machine)) this.#goingDown.set(event.machine, true)
         break
       }
       case 'boot.started':
-        this.#goingDown.set(event.machine, false)
         break
       case 'boot.good': {
-        // the boot that is going down may yet be marked good, and the machine is no more back for that
-        if (this.#goingDown.get(event.machine) === true) break
+        if (this.#goingDown.has(event.machine)) break
         for (const reboot of this.#underWay.get(event.machine) ?? []) reboot.ended = event
         this.#underWay.delete(event.machine)
         break
