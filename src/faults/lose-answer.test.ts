@@ -66,6 +66,16 @@ test('a disk that refuses its writes is seen to, and to take them again', () => 
   ])
 })
 
+test('a slow disk keeps its writer waiting, and the write stands', () => {
+  const configure: Step = { when: { at: 1_100 }, do: 'configure', machine: 'm3', strategy: 'off' }
+  const slow = { calls: 'disk', applied: true, heldMs: 300, count: 1, forMs: 3_000 } as const
+  const events = trial(slow, worker({ channel: 'alpha' }), QUICK_UPDATES, 1_000, configure)
+  const [held, answered] = ['answer.lost', 'operator.answered'].map((kind) => events.find((each) => each.kind === kind))
+  expect(held).toMatchObject({ call: 'write of the file update.conf', heldMs: 300 })
+  expect(answered).toMatchObject({ outcome: 'ok' })
+  expect(Math.floor((answered!.at - held!.at) / 100) * 100).toBe(300)
+})
+
 test('a message to the update server is refused with a status, as by a proxy', () => {
   const lose = { calls: 'requests', applied: false, refused: true, forMs: 2_000 } as const
   const events = trial(lose, worker({ channel: 'alpha' }), QUICK_UPDATES, 0, { ...ask, when: { at: 3_000 } })
@@ -167,7 +177,9 @@ test('it says what is lost, and of whom', () => {
   expect(loseAnswerFault.notApplicable?.({ ...held, lateMs: 5 }, topology)).toMatch(
     /expected neither lateMs nor refused/,
   )
-  expect(loseAnswerFault.notApplicable?.({ ...held, calls: 'disk' }, topology)).toMatch(/expected no heldMs/)
+  expect(loseAnswerFault.notApplicable?.({ ...held, calls: 'disk', applied: false }, topology)).toMatch(
+    /expected no heldMs/,
+  )
   const refused = { ...step, applied: false, refused: true } as const
   expect(loseAnswerFault.words(refused)).toBe("refuse m1's next write to the store")
   expect(loseAnswerFault.notApplicable?.({ ...refused, applied: true }, topology)).toMatch(/expected applied: false/)

@@ -90,7 +90,7 @@ export const loseAnswerFault: Fault<LoseAnswer> = {
   notApplicable({ machine, calls, applied, lateMs, heldMs, refused }, topology) {
     if (heldMs !== undefined && (refused || lateMs !== undefined))
       return 'what is held up is answered, expected neither lateMs nor refused'
-    if (heldMs !== undefined && calls === 'disk') return 'a disk keeps the order of its writes, expected no heldMs'
+    if (heldMs !== undefined && calls === 'disk' && !applied) return ONLY_ANSWERS
     if (refused && applied) return 'what is refused is not done, expected applied: false'
     if (calls === 'disk') return lateMs === undefined ? noUpdateEngineOn(machine, topology) : IN_ORDER
     if (calls !== 'requests') return noMembers(topology)
@@ -129,6 +129,7 @@ export const loseAnswerFault: Fault<LoseAnswer> = {
 }
 
 const IN_ORDER = 'a disk keeps the order of its writes, expected no lateMs'
+const ONLY_ANSWERS = 'a disk keeps the order of its writes, expected no heldMs, or applied: true'
 
 /** One of these kinds of calls, and what becomes of them: they never arrive, are refused, are done at once, or when their caller has gone on. */
 export const lostCalls = (among: readonly Calls[], { callTimeoutMs }: Tuning): fc.Arbitrary<LostAnswers> =>
