@@ -49,6 +49,7 @@ import { delayed } from './releases-arbitrary.ts'
 import type { Schedule, Step } from './schedule.ts'
 import { contradicted, otherWindow, relabelled, switchedOn, withdrawnAfterAll } from './second-thoughts-arbitrary.ts'
 import { signaturesRequired } from './signatures-arbitrary.ts'
+import { onSlowDisk } from './slow-disk-arbitrary.ts'
 import { stoppedAtRest } from './stopped-at-rest-arbitrary.ts'
 import { turnedAway } from './turned-away-arbitrary.ts'
 import { RESTART_MS, waysIn } from './ways.ts'
@@ -110,6 +111,7 @@ const STORIES: readonly (readonly [Story, Share])[] = [
   [askedAlone, lots(2, 10)],
   [diskInDoubt, quarter(0)],
   [slotInUse, lots(2, 6)],
+  [onSlowDisk, lots(13, 14)],
   [replacedAfterFallback, lots(1)],
   [forgotten, quarter(1)],
   [rebootedWhileHeldUp, withoutUnits(quarter(1))],
