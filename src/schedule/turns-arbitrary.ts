@@ -25,7 +25,7 @@ export function apartInTurns(schedule: Schedule): Schedule {
         (machine) => (machine.strategy === 'reboot' ? machine : { ...machine, soakMs }),
         soakMs,
       )
-      return { ...soaking, steps: [...crashedWhileSoaking(topology, soakMs, chance), ...soaking.steps] }
+      return { ...soaking, steps: [...whileSoaking(schedule, soakMs, chance), ...soaking.steps] }
     }
     case 1: {
       const bootMs = 3 * tuning.bootMs
@@ -80,16 +80,22 @@ function waitsOnLossyLink(schedule: Schedule): Schedule {
   return { ...schedule, steps: [lossy, ...schedule.steps] }
 }
 
-/** The lock daemon of a machine that soaks crashes. None does where none may be asked to reboot, and else in each second cluster. */
-function crashedWhileSoaking(topology: Topology, soakMs: number, chance: number): readonly Step[] {
+/**
+ * The lock daemon of a machine that soaks crashes; or in each second cluster the machine is to reboot again, from before its boot is good
+ * or from the soak on. Nothing where none may be asked to reboot.
+ */
+function whileSoaking({ topology, tuning }: Schedule, soakMs: number, chance: number): readonly Step[] {
   const rebootable = reboots(topology)
   const [machine] = rebootable.slice(chance % Math.max(1, rebootable.length))
-  if (machine === undefined || chance % (2 * KINDS) !== 0) return []
-  const plusMs = Math.floor(((chance % 97) / 97) * soakMs)
+  if (machine === undefined) return []
+  const within = (ms: number): number => Math.floor(((chance % 97) / 97) * ms)
+  const asked: Step = { when: { at: 0 }, do: 'ask-reboot', machine }
+  if (chance % (2 * KINDS) !== 0)
+    return [asked, { ...asked, when: { on: 'boot.started', machine, plusMs: within(2 * tuning.goodAfterMs) } }]
   return [
-    { when: { at: 0 }, do: 'ask-reboot', machine },
+    asked,
     {
-      when: { on: 'boot.good', machine, plusMs },
+      when: { on: 'boot.good', machine, plusMs: within(soakMs) },
       ...{ do: 'crash-daemon', machine, daemon: 'lock daemon', forMs: 1 + (chance % 89) },
     },
   ]
