@@ -89,7 +89,7 @@ const updateFaults: readonly (readonly Step[])[] = [
       count: 1,
       forMs: 8000,
     },
-    { when: at, do: 'lose-answer', machine: 'm2', calls: 'disk', applied: true, heldMs: 200, forMs: 4000 },
+    { when: at, do: 'lose-answer', machine: 'm2', calls: 'disk', applied: true, heldMs: 200, count: 1, forMs: 8000 },
   ],
   [
     { when: onUpdate, do: 'fill-disk', machine: 'm0', forMs: 2000 },
