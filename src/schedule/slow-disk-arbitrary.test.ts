@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict'
 import { expect, test } from '@jest/globals'
 import { QUICK, QUICK_UPDATES } from '../machine/tuning.ts'
 import { cluster } from './arbitrary.ts'
@@ -16,12 +17,13 @@ const stories = Array.from({ length: 100 }, (_, chance) =>
 
 test('each order comes while the machine waits for a write, which is answered in time', () => {
   for (const [slow, ...orders] of stories) {
-    expect(slow).toMatchObject({ do: 'lose-answer', calls: 'disk' })
+    assert(slow?.do === 'lose-answer' && slow.calls === 'disk')
     expect(notApplicable(slow, topology)).toBeUndefined()
     expect(slow.heldMs).toBeLessThan(QUICK_UPDATES.callTimeoutMs)
     for (const order of orders) {
+      assert('on' in order.when)
       expect(order).toMatchObject({ machine: slow.machine, when: { on: 'answer.lost', machine: slow.machine } })
-      expect(order.when.plusMs).toBeLessThan(slow.heldMs)
+      expect(order.when.plusMs).toBeLessThan(slow.heldMs ?? 0)
     }
   }
 })
