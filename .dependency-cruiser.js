@@ -21,13 +21,13 @@ const rooms = [
   ...['updates', 'locksmith', 'fleet'].map((room) => ({
     room,
     code: ['runtime', 'store', 'history/event\\.ts'],
-    npm: ['semver', 'fast-xml-parser', 'temporal-polyfill', ...(room === 'fleet' ? ['@noble/hashes', 'zod'] : [])],
+    npm: ['semver', 'fast-xml-parser', ...(room === 'fleet' ? ['@noble/hashes', 'zod'] : [])],
     why: 'each subject runs unchanged in both worlds and stands alone, so that a variant can replace it',
   })),
   {
     room: 'machine',
     code: ['runtime', 'store', 'history', 'updates', 'locksmith', 'fleet'],
-    npm: ['temporal-polyfill'],
+    npm: [],
     why: 'one host composes the subjects; in which world it runs is not its business',
   },
   {
@@ -92,6 +92,7 @@ const rooms = [
     code: [
       ...[
         'history',
+        'runtime/range-error\\.ts',
         'machine/(?:topology|window|window-times|reboot|tuning|unlock-command)\\.ts',
         'locksmith/(?:semaphore|window|fleetlock/airlock-document)\\.ts',
       ],
@@ -101,7 +102,7 @@ const rooms = [
       ...['fleet/unit-file/(?:names|parse)\\.ts', 'fleet/api/refused\\.ts', 'fleet/manager/read'],
     ],
     types: ['machine/setting\\.ts', 'updates/rollout'],
-    npm: ['semver', 'temporal-polyfill'],
+    npm: ['semver'],
     why: "a judge is a pure fold over a history, so that last month's can be judged again, and reads rules for itself",
   },
   {

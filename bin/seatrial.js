@@ -12,11 +12,13 @@ const root = dirname(dirname(realpathSync(fileURLToPath(import.meta.url))))
 const sources = 'src/cli/main.ts'
 // Node does not run TypeScript below node_modules
 const inCheckout = !root.includes(`${sep}node_modules${sep}`) && existsSync(join(root, sources))
+// Node can be built without it, and some distributions do
+const hasTemporal = 'Temporal' in globalThis
 
 if (inCheckout) {
   process.argv.splice(2, 0, sources)
   await import('../scripts/bootstrap.js')
-} else if (isNewEnough(process.versions.node)) {
+} else if (isNewEnough(process.versions.node) && hasTemporal) {
   modules.enableCompileCache() // what Node has compiled it keeps for the next run
   if (process.env.SEATRIAL_LAUNCHER) await import('./end-with-launcher.js')
   await import('../dist/cli/main.js')
@@ -29,9 +31,7 @@ function oldestNode() {
 }
 
 function isNewEnough(version) {
-  const [major, minor] = version.split('.').map(Number)
-  const [leastMajor, leastMinor] = oldestNode().split('.').map(Number)
-  return major > leastMajor || (major === leastMajor && minor >= leastMinor)
+  return Number.parseInt(version) >= Number(oldestNode())
 }
 
 /** The npm package `node`, when it is installed in this package or beside it, brings one. */
@@ -46,7 +46,8 @@ function newerNode() {
 async function runWithNewerNode() {
   const node = newerNode()
   if (!node || process.env.SEATRIAL_NODE_TRIED) {
-    console.error(`seatrial needs Node ${oldestNode()} or newer, this is ${process.versions.node}`)
+    const lack = isNewEnough(process.versions.node) ? ', built without Temporal: take the one of nodejs.org' : ''
+    console.error(`seatrial needs Node ${oldestNode()} or newer, this is ${process.versions.node}${lack}`)
     process.exitCode = 2
     return
   }

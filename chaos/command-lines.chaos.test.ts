@@ -17,7 +17,9 @@ commandLineContract('a machine in a container', async () => {
         get exit() {
           return served.ask({ kind: 'wait', process }) as Promise<Exit>
         },
-        signal: async (signal) => void (await served.ask({ kind: 'signal', process, signal })),
+        signal: async (signal) => {
+          await served.ask({ kind: 'signal', process, signal })
+        },
       }
     },
     powerCut,

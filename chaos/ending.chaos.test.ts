@@ -27,7 +27,9 @@ test.each([
   'an %s container that dies on its own is a harness fault, with its last log lines',
   async (part, what, evidence) => {
     const booted = Promise.withResolvers<void>()
-    const onEvent = (event: Event): void => void (event.kind === 'boot.good' && booted.resolve())
+    const onEvent = (event: Event): void => {
+      if (event.kind === 'boot.good') booted.resolve()
+    }
     await using world = dockerWorld()
     const trial = runTrial(world, schedule, reference, { onEvent })
     await booted.promise

@@ -9,7 +9,9 @@ export async function liveClusterBench(electionMs = 1_000): Promise<ClusterBench
   return {
     ...liveStoreBench(members),
     electionMs,
-    healthy: async () => void (await Promise.all(members.names.map((name) => members.healthy(name)))),
+    healthy: async () => {
+      await Promise.all(members.names.map((name) => members.healthy(name)))
+    },
     leader: () => members.leader(),
     strike: async (member, how) => {
       switch (how) {

@@ -43,7 +43,9 @@ export async function startEtcd(
   const engine = await findEngine()
   const { etcd } = await ensureImages(engine)
   const runId = `etcd-${randomUUID().slice(0, 8)}`
-  const close = async (): Promise<void> => void (await sweep(engine, { runId }))
+  const close = async (): Promise<void> => {
+    await sweep(engine, { runId })
+  }
   try {
     const all = {
       'listen-client-urls': `${scheme}://0.0.0.0:2379`,

@@ -56,7 +56,8 @@ export class ServedPort implements Disposable {
     const giveUpAt = performance.now() + UP_WITHIN_MS
     for (;;) {
       try {
-        return void (await this.#post(''))
+        await this.#post('')
+        return
       } catch (cause) {
         const lines = performance.now() > giveUpAt && (await this.#server.tail(20))
         if (lines) throw new Error(lines.join('\n'), { cause })

@@ -14,7 +14,9 @@ const misdeeds: Readonly<Record<string, () => void>> = {
   'leaves a timer': () => void setInterval(() => {}, 1_000),
   kills: () => process.kill(process.pid, 'SIGKILL'),
   // as Ctrl-Z does, for longer than a program may compute
-  'is held up once': () => void (boots === 4 && Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0)),
+  'is held up once': () => {
+    if (boots === 4) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0)
+  },
   'throws once': () => {
     if (boots === 4) throw new Error('only this once')
   },

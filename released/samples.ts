@@ -4,7 +4,7 @@
 
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { extract } from 'tar'
+import { extractSync } from 'tar'
 
 const here = import.meta.dirname
 
@@ -17,6 +17,6 @@ export const sampleOf = (release: string, file: string): string => readFileSync(
 
 /** Lays the directories of a release's runs into `folder/runs`. @returns their names */
 export function unpackRuns(release: string, folder: string): readonly string[] {
-  extract({ file: join(here, release, 'runs.tar.gz'), cwd: folder, sync: true })
+  extractSync({ file: join(here, release, 'runs.tar.gz'), cwd: folder })
   return readdirSync(join(folder, 'runs')).toSorted()
 }

@@ -67,7 +67,7 @@ if (status === 0) {
     splitting: true,
     format: 'esm',
     platform: 'node',
-    target: 'node22',
+    target: 'node26',
     packages: 'external',
     logLevel: 'warning',
     plugins: [ownPlace, withZod],

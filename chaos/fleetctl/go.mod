@@ -1,6 +1,6 @@
 module seatrial/chaos/fleetctl
 
-go 1.26.0
+go 1.27.0
 
 tool github.com/coreos/fleet/fleetctl
 

@@ -1,6 +1,6 @@
 module seatrial/chaos/locksmithctl
 
-go 1.26.0
+go 1.27.0
 
 tool github.com/flatcar-linux/locksmith/locksmithctl
 

@@ -1,6 +1,6 @@
 module seatrial/chaos/omaha
 
-go 1.24
+go 1.27.0
 
 require (
 	github.com/flatcar/go-omaha v0.0.2-0.20251014063321-4998849bd39c

@@ -3,7 +3,6 @@
 
 import { syncBuiltinESMExports } from 'node:module'
 import { setImmediate, setTimeout } from 'node:timers/promises'
-import { types } from 'node:util'
 import { Script } from 'node:vm'
 import { HeldUp } from '../worlds/held-up.ts'
 import { simWorld } from '../worlds/sim/sim-world.ts'
@@ -87,7 +86,7 @@ function within({ heldUp }: Trial, stretch: () => void): { readonly at: string |
     script.runInThisContext({ timeout })
     return undefined
   } catch (error) {
-    if (!(types.isNativeError(error) && 'code' in error && error.code === 'ERR_SCRIPT_EXECUTION_TIMEOUT')) throw error
+    if (!(Error.isError(error) && 'code' in error && error.code === 'ERR_SCRIPT_EXECUTION_TIMEOUT')) throw error
     if (heldUp !== undefined && heldUp < MOST_HELD_UP && computedMs() - before < COMPUTED_MS) throw new HeldUp()
     return { at: sampler.standsIn(timeout) }
   }

@@ -77,7 +77,7 @@ class StepRunner {
     const [action, { setting }] = [actionOf(step), this.#storm.quiescence]
     const answered = yield* (
       instead ??
-        (isOwnKind(action) ? applyOwnAction(this.#storm.ownCalls, action, step, setting) : action.apply(step, setting))
+      (isOwnKind(action) ? applyOwnAction(this.#storm.ownCalls, action, step, setting) : action.apply(step, setting))
     )
     this.#storm.done()
     yield* record<ConductorFact>({ kind: 'operator.answered', ...this.#step, ...answered })

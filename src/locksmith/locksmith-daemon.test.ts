@@ -103,7 +103,10 @@ describe('what locksmith does not test', () => {
   test('non-quorum read: no read is one, for a stale one would take a held slot for a free one', () => {
     const bench = new DaemonBench()
     const reads: StoreRequest[] = []
-    bench.store.before = (request) => void (request.kind === 'range' && reads.push(request)) as undefined
+    bench.store.before = (request) => {
+      if (request.kind === 'range') reads.push(request)
+      return undefined
+    }
     bench.start()
     bench.tell('boot-good')
     bench.pass(HOUR)

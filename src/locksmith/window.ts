@@ -5,7 +5,7 @@
 // change its end moves on the wall clock. Source: locksmith's pkg/timeutil/periodic.go. Other than there a time of day has
 // to be digits, a colon and digits and nothing else (see scannedStart), and any window is refused before it is needed, not when.
 
-import { Temporal } from 'temporal-polyfill'
+import { isRangeError } from '../runtime/range-error.ts'
 import { remembered } from '../runtime/remembered.ts'
 import { GoDurationInvalid, parseGoDuration } from './go-duration.ts'
 import { offsetMs } from './zone-offset.ts'
@@ -196,7 +196,7 @@ const zoneOf = remembered((name): string => {
   try {
     return Temporal.Instant.fromEpochMilliseconds(0).toZonedDateTimeISO(name).timeZoneId
   } catch (error) {
-    if (error instanceof RangeError) throw new WindowInvalid(`unknown time zone "${name}"`, { cause: error })
+    if (isRangeError(error)) throw new WindowInvalid(`unknown time zone "${name}"`, { cause: error })
     throw error
   }
 })

@@ -1,8 +1,6 @@
 // How far the clocks of a time zone are ahead of UTC. The calendar takes 20 µs to say so, and all machines of a cluster ask it
 // about the same few moments, at each boot: so what it said lately is kept.
 
-import { Temporal } from 'temporal-polyfill'
-
 const LATELY = 1_000
 
 /** By zone and Unix time. */

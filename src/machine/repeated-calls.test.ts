@@ -14,7 +14,9 @@ const RESPONSE: Made = [WIRE_PORT, { kind: 'respond', token: 1, body: null }]
 function toldOf(everyMs: number, round: (index: number) => readonly Made[]): readonly MachineFact[] {
   const told: MachineFact[] = []
   let [time, arrived, made] = [0, 0, 0]
-  const port = (): void => void arrived++
+  const port = (): void => {
+    arrived++
+  }
   const witness = { now: () => time, record: (fact: MachineFact) => void told.push(fact) }
   const ports = countingPorts('m0', { [STORE_PORT]: port, [WIRE_PORT]: port }, witness)
   for (let index = 0; index < 200; index++, time += everyMs) {

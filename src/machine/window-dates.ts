@@ -1,7 +1,7 @@
 // Dates on which a machine does not reboot: one, or all from the first to the last.
 
-import { Temporal } from 'temporal-polyfill'
 import { type Span, WindowInvalid } from '../locksmith/window.ts'
+import { isRangeError } from '../runtime/range-error.ts'
 
 /**
  * @param dates `2026-12-24` or `2026-12-20..2027-01-03`
@@ -49,7 +49,7 @@ function dateOf(text: string): Temporal.PlainDate | undefined {
   try {
     return Temporal.PlainDate.from(text, { overflow: 'reject' })
   } catch (error) {
-    if (error instanceof RangeError) return undefined
+    if (isRangeError(error)) return undefined
     throw error
   }
 }

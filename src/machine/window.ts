@@ -1,6 +1,5 @@
 // A machine's reboot window, and the calendar that a run goes by.
 
-import { Temporal } from 'temporal-polyfill'
 import {
   alwaysOpen,
   openAround,

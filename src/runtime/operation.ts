@@ -33,11 +33,12 @@ export abstract class Operation<Answer> {
 }
 
 /** The program that yields one operation and returns its answer. Written out, since a generator takes half as long again. */
-class Asking<Answer> implements Program<Answer> {
+class Asking<Answer> extends Iterator<Operation<unknown>, Answer, unknown> implements Program<Answer> {
   /** Undefined: it was yielded. */
   #operation: Operation<Answer> | undefined
 
   constructor(operation: Operation<Answer>) {
+    super()
     this.#operation = operation
   }
 
@@ -48,20 +49,18 @@ class Asking<Answer> implements Program<Answer> {
     return { value: operation, done: false }
   }
 
-  return(value: Answer): IteratorResult<Operation<unknown>, Answer> {
+  override return(value: Answer): IteratorResult<Operation<unknown>, Answer> {
     return { value, done: true }
   }
 
-  throw(error: unknown): never {
+  override throw(error: unknown): never {
     if (error instanceof Runaway) error.standsHere()
     throw error
   }
 
-  [Symbol.iterator](): this {
+  override [Symbol.iterator](): this {
     return this
   }
-
-  [Symbol.dispose](): void {}
 }
 
 /** How an answer from outside came back. `fail`: it did not happen. `unknown`: it may have happened, or still may. */

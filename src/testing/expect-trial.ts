@@ -65,7 +65,8 @@ export class TrialFailed extends Error {
 }
 
 export function expectTrial(given: Platform): TrialExpectation {
-  if (!('groupBy' in Map)) throw new Error('seatrial needs Node 22.22 or newer, and this test runs in an older one')
+  if (!('Temporal' in globalThis))
+    throw new Error('seatrial needs Node 26 or newer, with Temporal; this test runs in another')
   const mistake = mistakeIn(given)
   if (mistake !== undefined) throw new TypeError(`expectTrial: ${mistake}`)
   const platform = checkedPieces(given)

@@ -14,7 +14,7 @@ const KEEP_TRIALS_YOUNG = '--no-allocation-site-pretenuring'
  */
 const OPTIMISE_LATER = ['--invocation-count-for-maglev=1200', '--invocation-count-for-turbofan=100000']
 
-/** Node 22 is built without it: code that waits for the slow compiler is not optimised at all there. */
+/** Node is built without it for some processors: code that waits for the slow compiler is not optimised at all there. */
 const hasMaglev = Boolean(Reflect.get(process.config.variables, 'v8_enable_maglev'))
 
 export const FLAGS_FOR_TRIALS: readonly string[] = [KEEP_TRIALS_YOUNG, ...(hasMaglev ? OPTIMISE_LATER : [])]

@@ -102,7 +102,14 @@ export function work(connection: Connection, campaign: Campaign, options: Worker
     gaveUp.abort()
     return stop()
   }
-  return { stop, giveUp, unfit: () => unfit, [Symbol.asyncDispose]: async () => void (await giveUp()) }
+  return {
+    stop,
+    giveUp,
+    unfit: () => unfit,
+    [Symbol.asyncDispose]: async () => {
+      await giveUp()
+    },
+  }
 }
 
 export const pack = (hunted: Hunted): string => gzipSync(JSON.stringify(hunted)).toString('base64')

@@ -29,9 +29,8 @@ export async function doctorCommand(options: { readonly json?: boolean }): Promi
 }
 
 function node(): Finding {
-  const [major = 0, minor = 0] = process.versions.node.split('.').map(Number)
-  const good = major > 22 || (major === 22 && minor >= 22)
-  return { about: 'Node', good, says: process.version, ...(good ? {} : { remedy: 'Node 22.22 or newer is needed' }) }
+  const good = Number.parseInt(process.versions.node) >= 26
+  return { about: 'Node', good, says: process.version, ...(good ? {} : { remedy: 'Node 26 or newer is needed' }) }
 }
 
 async function docker(): Promise<readonly Finding[]> {

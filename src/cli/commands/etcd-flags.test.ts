@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { createSecureServer } from 'node:http2'
+import { createSecureServer, type ServerHttp2Stream } from 'node:http2'
 import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -104,7 +104,7 @@ test('the authorities of NODE_EXTRA_CA_CERTS are believed, with a certificate to
   const [key, cert, ca] = ['server-key', 'server', 'authority'].map((name) => readFileSync(pem(name)))
   const etcd = createSecureServer({ key, cert, ca, requestCert: true, rejectUnauthorized: true })
   const asked: unknown[] = []
-  etcd.on('stream', (stream, headers) => {
+  etcd.on('stream', (stream: ServerHttp2Stream, headers) => {
     asked.push(headers[':path'])
     stream.respond({ 'content-type': 'application/grpc', 'grpc-status': '12' }, { endStream: true })
   })

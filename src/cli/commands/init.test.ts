@@ -21,7 +21,9 @@ const at = (name: string) => join(folder, name)
 
 const init = (...typed: string[]) =>
   initOptions(new Command().exitOverride().configureOutput({ writeErr: () => {} }))
-    .action(async (...given: Parameters<typeof initCommand>) => void (await initCommand(...given)))
+    .action(async (...given: Parameters<typeof initCommand>) => {
+      await initCommand(...given)
+    })
     .parseAsync(typed, { from: 'user' })
 
 test('the file that it writes is a cluster, and is not replaced by accident', async () => {

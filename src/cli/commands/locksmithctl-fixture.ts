@@ -57,7 +57,12 @@ export class LocksmithctlBench implements CtlDependencies {
   }
 
   open(port: Port) {
-    return { port, [Symbol.asyncDispose]: async () => void this.closed++ }
+    return {
+      port,
+      [Symbol.asyncDispose]: async () => {
+        this.closed++
+      },
+    }
   }
 
   out = (line: string): void => void this.printed.push(line)

@@ -29,8 +29,12 @@ export class Version {
     this.#replaced = replaced
   }
 
-  /** Must have been asked before the line goes on. */
   get snapshot(): Snapshot {
+    return this.keepSnapshot()
+  }
+
+  /** Must have been called before the line goes on. */
+  keepSnapshot(): Snapshot {
     this.#snapshot ??= this.#line.builder.snapshot()
     return this.#snapshot
   }
@@ -135,7 +139,7 @@ class Branch {
   }
 
   advance(events: readonly WatchEvent[], revision: number): Version {
-    void this.head.snapshot
+    this.head.keepSnapshot()
     const { records } = this.builder
     const replaced = new Map(events.map((event) => keyOf(event)).map((key) => [key, records.get(key)]))
     this.builder.apply(events, revision)

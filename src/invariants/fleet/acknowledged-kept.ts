@@ -104,13 +104,11 @@ const isRefusal = (answer: Answer): boolean =>
 /** Of the steps that the request may be of. */
 function answersTo(view: View, { asked }: Request): readonly Answer[] {
   if (isOfBrokenClient(asked)) return []
-  return (
-    (stepsByUnit(view).get(asked.unit) ?? [])
-      .filter(({ at }) => at <= asked.at + CLOCK_SLACK_MS)
-      .map(({ step }) => answersOf(view).get(step))
-      // one that had no answer from the API may still reach it
-      .filter((answer) => answer === undefined || !isFromApi(answer) || answer.at >= asked.at - CLOCK_SLACK_MS)
-  )
+  return (stepsByUnit(view).get(asked.unit) ?? [])
+    .filter(({ at }) => at <= asked.at + CLOCK_SLACK_MS)
+    .map(({ step }) => answersOf(view).get(step))
+    // one that had no answer from the API may still reach it
+    .filter((answer) => answer === undefined || !isFromApi(answer) || answer.at >= asked.at - CLOCK_SLACK_MS)
 }
 
 /** It asks for a target state that is none, and writes past the API: what that has answered was said to others. */

@@ -1,9 +1,9 @@
 // When a reboot window is open and when there are office hours, as the judge reads the calendar. The reference has code for the
 // same rules, which judges of reboots and grants do not call: a mistake in there would be measured by itself.
 
-import { Temporal } from 'temporal-polyfill'
 import type { WindowSpec } from '../../machine/topology.ts'
 import type { Hours } from '../../machine/window.ts'
+import { isRangeError } from '../../runtime/range-error.ts'
 
 const DAY_MS = 86_400_000
 const UNIT_MS: Readonly<Record<string, number>> = {
@@ -159,7 +159,7 @@ function worked(zone: string, day: number): readonly Span[] {
         return { from: clock(9), to: clock(17) }
       })
   } catch (error) {
-    if (error instanceof RangeError) return []
+    if (isRangeError(error)) return []
     throw error
   }
 }

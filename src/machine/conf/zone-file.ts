@@ -2,7 +2,6 @@
 //
 // Source: the crate tzfile, `Tz::named`, which zincati calls in src/strategy/periodic.rs.
 
-import { Temporal } from 'temporal-polyfill'
 import { isZone } from '../window.ts'
 
 /** The name of the zone as its file has it; undefined: it has none, however it is spelt. */

@@ -1,6 +1,5 @@
 import { describe, expect, test } from '@jest/globals'
 import fc from 'fast-check'
-import { Temporal } from 'temporal-polyfill'
 import { isOfficeHours, isTimeZone } from './office-hours.ts'
 
 const at = (text: string) => Temporal.ZonedDateTime.from(text).epochMilliseconds

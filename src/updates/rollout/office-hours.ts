@@ -1,7 +1,7 @@
 // Office hours: Monday to Friday, 09:00 until before 17:00 on the clocks of a time zone. No zone, or an unknown one, has
 // none: a policy that asks for office hours and does not say where grants nothing (nebraska, backend/pkg/api/updates.go).
 
-import { Temporal } from 'temporal-polyfill'
+import { isRangeError } from '../../runtime/range-error.ts'
 
 /** Whether the text names a time zone of the IANA database. */
 export const isTimeZone = (zone: string): boolean => spanAt(zone, 0) !== undefined
@@ -54,7 +54,7 @@ function computedSpan(zone: string, at: number): Span | undefined {
     const next = date.getTimeZoneTransition('next')
     return { from, until: next?.epochMilliseconds ?? Infinity, offsetMs: date.offsetNanoseconds / 1e6 }
   } catch (error) {
-    if (error instanceof RangeError) return undefined
+    if (isRangeError(error)) return undefined
     throw error
   }
 }

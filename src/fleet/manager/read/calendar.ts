@@ -2,8 +2,6 @@
 //
 // Source: systemd.time(7), "Calendar Events".
 
-import { Temporal } from 'temporal-polyfill'
-
 export interface CalendarEvent {
   /** 0 is Monday; absent: any day. */
   readonly weekdays?: ReadonlySet<number> | undefined

@@ -60,7 +60,8 @@ export async function sweepRun(
       await answers()
       const swept = sweep(engine, { runId })
       try {
-        return void (await Promise.race([swept, keepAsking(answers, swept)]))
+        await Promise.race([swept, keepAsking(answers, swept)])
+        return
       } catch (error) {
         if (tries === TRIES || statusOf(error) !== undefined) throw error // refused, not broken off
       }

@@ -187,7 +187,9 @@ async function startAll(
       if (down.length === 0) for (const each of withCommands) await each.mustRun()
       return down
     },
-    recovered: async (until) => void (await allOf(running.map((each) => each.awaitRecovered(until)))),
+    recovered: async (until) => {
+      await allOf(running.map((each) => each.awaitRecovered(until)))
+    },
     gone: async () => {
       const others = all.filter((each) => !leftOut.includes(each) && !isAwaitedJob(each.copy.service, services))
       const ended = await those(others, async (each) => !(await each.runs()))

@@ -11,9 +11,11 @@ const MODULE = fileURLToPath(new URL('direct.ts', import.meta.url))
 
 test('a proxy that Node is told to use is not asked for what listens on this host', async () => {
   const proxied: unknown[] = []
-  const server = createServer((_, response) => response.end('here')).on('connect', ({ url }, socket) => {
+  // A proxy is asked for a whole URL, a server for a path.
+  const server = createServer(({ url, socket }, response) => {
+    if (url === '/') return void response.end('here')
     proxied.push(url)
-    socket.end('HTTP/1.1 502 Not from here\r\n\r\n')
+    socket.destroy()
   })
   server.listen(0, '127.0.0.1')
   await once(server, 'listening')

@@ -51,7 +51,7 @@ describe('a forwarded port of a machine', () => {
     const much = 'x'.repeat(3_000_000)
     const server = createServer({ allowHalfOpen: true }, (socket) => {
       socket.write('welcome ')
-      void text(socket).then((heard) => socket.end(`${heard.length} ${much}`))
+      void text(socket.iterator({ destroyOnReturn: false })).then((heard) => socket.end(`${heard.length} ${much}`))
     })
     const { port } = new URL(await bench.forwarder.url(MACHINE, await listening(server)))
     const client = connect({ host: '127.0.0.1', port: Number(port), allowHalfOpen: true })

@@ -2,7 +2,7 @@
 // `go mod tidy` in that folder; a test holds the two together.
 import type { Upstream } from './upstream.ts'
 
-export const ETCD_VERSION = '3.6.16'
+export const ETCD_VERSION = '3.7.5'
 
 const image = (version: string): Upstream => ({
   image: 'etcd',

@@ -17,8 +17,14 @@ import { temporaryFolder } from './tools.ts'
  * An import that is missing here fails in the container with ERR_MODULE_NOT_FOUND.
  */
 export const MACHINE_PACKAGES = [
-  ...(['@noble/hashes', '@grpc/grpc-js', 'dockerode', 'fast-xml-parser', 'semver', 'tar'] as const),
-  ...(['temporal-polyfill', 'zod', 'fast-check'] as const),
+  '@noble/hashes',
+  '@grpc/grpc-js',
+  'dockerode',
+  'fast-check',
+  'fast-xml-parser',
+  'semver',
+  'tar',
+  'zod',
 ] as const
 
 /** A label of our base images, and so of all images that are built on them: it identifies the packages in them. */

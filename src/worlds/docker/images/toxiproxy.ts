@@ -2,7 +2,7 @@
 // …@version`); a test holds the two together.
 import type { Upstream } from './upstream.ts'
 
-export const TOXIPROXY_VERSION = '2.12.0'
+export const TOXIPROXY_VERSION = '2.13.0'
 
 export const toxiproxy: Upstream = {
   image: 'toxiproxy',

@@ -76,13 +76,13 @@ async function goBuild({ arch, signal }: Engine, upstream: Upstream, source: str
     if (upstream.goModule === undefined) await runTool('go', args, { cwd: source, env, ...within })
     else {
       await copyFile(join(source, 'main.go'), join(other.path, 'main.go'))
-      await writeFile(join(other.path, 'go.mod'), `module other\n\ngo 1.26.0\n\nrequire ${upstream.goModule}\n`)
+      await writeFile(join(other.path, 'go.mod'), `module other\n\ngo 1.27.0\n\nrequire ${upstream.goModule}\n`)
       const flags = { ...env, GOFLAGS: '-mod=mod' } // it looks up what else is needed
       await runTool('go', args, { cwd: other.path, env: flags, ...within })
     }
   } catch (error) {
     if (error instanceof ToolFailed && error.code === 'missing') {
-      const remedy = 'let Docker reach a registry, or install Go 1.26 or newer, and try again'
+      const remedy = 'let Docker reach a registry, or install Go 1.27 or newer, and try again'
       throw new ImageMissing('no-go', `${upstream.from} cannot be pulled and there is no Go to build it`, remedy, error)
     }
     throw new ImageMissing(

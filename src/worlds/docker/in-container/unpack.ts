@@ -3,7 +3,7 @@
 
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { extract } from 'tar'
+import { extractSync } from 'tar'
 import type { SlotName } from '../../../history/event.ts'
 import { fail, ok, type Outcome } from '../../../runtime/operation.ts'
 import type { SlotContent } from '../../../updates/engine/ports.ts'
@@ -44,14 +44,13 @@ export function unpack(
 /** At once: for each file a thread of its own would have to be waited for several times, for many seconds on a busy host. */
 function extractInto(folder: string, archive: string): void {
   let foreign: string | undefined
-  extract({
-    sync: true,
+  extractSync({
     file: archive,
     cwd: folder,
     strict: true, // an absolute path, one that leads out, bytes that are no tar: each is an error then
     noMtime: true,
     filter: (path, entry) => {
-      const fits = 'type' in entry && (entry.type === 'File' || entry.type === 'Directory')
+      const fits = entry.type === 'File' || entry.type === 'Directory'
       if (!fits) foreign ??= path
       return fits
     },

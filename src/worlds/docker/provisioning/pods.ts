@@ -58,8 +58,9 @@ export interface UpdatesPod {
 export type Pods = ReadonlyMap<MachineId, Pod>
 
 /** The network of a run, which all of its containers join. */
-export const createNetwork = async (docker: Dockerode, plan: Plan): Promise<void> =>
-  void (await docker.createNetwork({ Name: networkName(plan), Labels: { ...plan.labels } }))
+export async function createNetwork(docker: Dockerode, plan: Plan): Promise<void> {
+  await docker.createNetwork({ Name: networkName(plan), Labels: { ...plan.labels } })
+}
 
 /** @throws the first failure, once all others have ended too, so that nothing is created afterwards */
 export async function createPods(docker: Dockerode, plan: Plan): Promise<Pods> {

@@ -27,7 +27,7 @@ export class Blobs {
     for (const each of [this.#folder, this.#images]) mkdirSync(each, { recursive: true })
   }
 
-  async add(content: AsyncIterable<Buffer> | Iterable<Buffer>): Promise<Blob> {
+  async add(content: AsyncIterable<Uint8Array> | Iterable<Uint8Array>): Promise<Blob> {
     const unfinished = join(this.#folder, `${randomUUID()}.new`)
     const hash = createHash('sha256')
     let size = 0

@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto'
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
-import { create } from 'tar'
+import { createSync } from 'tar'
 
 export const digestOf = (content: string | Buffer): string =>
   `sha256:${createHash('sha256').update(content).digest('hex')}`
@@ -53,5 +53,5 @@ function packed(files: ReadonlyMap<string, string>, links: ReadonlyMap<string, s
   }
   for (const [path, content] of files) writeFileSync(at(path), content)
   for (const [path, to] of links) symlinkSync(to, at(path))
-  return create({ cwd: folder.path, sync: true }, [...links.keys(), ...files.keys()]).read() as Buffer // all of it
+  return Buffer.concat([...createSync({ cwd: folder.path }, [...links.keys(), ...files.keys()])])
 }

@@ -1,3 +1,4 @@
+import { Readable } from 'node:stream'
 import { describe, expect, test } from '@jest/globals'
 import { Blobs } from './blobs.ts'
 import { digestOf, savedImage, savedLayout, scratch } from './saved-fixture.ts'
@@ -55,6 +56,13 @@ describe('an image that an engine saved', () => {
       yield Buffer.from('<html>'.repeat(1_000))
     })()
     await expect(importSavedImage(none, blobs)).rejects.toThrow('no tar archive')
+  })
+
+  test('that ends in the middle of a layer without an error is refused', async () => {
+    using folder = scratch()
+    const whole = Buffer.concat(await Array.fromAsync(savedImage('{}', ['x'.repeat(100_000)])))
+    const half = Readable.from([whole.subarray(0, 50_000)])
+    await expect(importSavedImage(half, new Blobs(folder.path))).rejects.toThrow(/torn|truncated/i)
   })
 })
 

@@ -3,8 +3,8 @@
 // blobs as they are.
 
 import { posix } from 'node:path'
+import { entries } from 'tar'
 import { z } from 'zod'
-import { entriesOf } from './archive-reader.ts'
 import type { Blob, Blobs } from './blobs.ts'
 
 const MANIFEST = 'application/vnd.docker.distribution.manifest.v2+json'
@@ -23,7 +23,7 @@ const UNUSED = /(?:^|\/)(?:VERSION|json|repositories|oci-layout)$/
  * @throws when it is no archive of an image, or the stream is torn
  */
 export async function importSavedImage(archive: AsyncIterable<Buffer>, blobs: Blobs): Promise<readonly string[]> {
-  const files = await filesOf(archive, blobs)
+  const files = await filesOf(archive, blobs).catch(explained)
   const fileAt = (path: string): Blob => {
     const found = files.get(path)
     if (!found) throw new Error(`the archive of the image lacks ${path}`)
@@ -70,13 +70,20 @@ function parsed(text: string): unknown {
 async function filesOf(archive: AsyncIterable<Buffer>, blobs: Blobs): Promise<ReadonlyMap<string, Blob>> {
   const files = new Map<string, Blob>()
   const links = new Map<string, string>()
-  for await (const { path, kind, linksTo, content } of entriesOf(archive)) {
-    if (kind === 'link') links.set(path, posix.join(posix.dirname(path), linksTo))
-    else if (kind === 'file' && !UNUSED.test(path)) files.set(path, await blobs.add(content))
+  // Unless it is strict, tar passes over what it cannot read, and an image would lack it.
+  for await (const entry of entries(archive, { strict: true })) {
+    const { path, type, linkpath = '' } = entry
+    if (type === 'SymbolicLink') links.set(path, posix.join(posix.dirname(path), linkpath))
+    else if ((type === 'File' || type === 'OldFile') && !UNUSED.test(path)) files.set(path, await blobs.add(entry.body))
   }
   for (const [path, to] of links) {
     const file = files.get(to)
     if (file) files.set(path, file)
   }
   return files
+}
+
+function explained(cause: unknown): never {
+  if (!(Error.isError(cause) && 'tarCode' in cause)) throw cause
+  throw new Error(`it is no tar archive, or a torn one: ${cause.message}`, { cause })
 }

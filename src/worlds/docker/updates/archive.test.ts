@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { gunzipSync } from 'node:zlib'
 import { describe, expect, test } from '@jest/globals'
-import { list, type ReadEntry } from 'tar'
+import { entriesSync } from 'tar'
 import { BEHAVIOURS } from '../../world.ts'
 import { measureBytes, temporary } from '../in-container/disk-fixture.ts'
 import { releaseArchive } from './archive.ts'
@@ -23,11 +23,10 @@ describe('the archive of a release', () => {
     const archive = await releaseArchive('2.0.0', 'boots', platform)
     const paths: string[] = []
     const times = new Set([archive.readUInt32LE(4)])
-    const onReadEntry = ({ path, mtime }: ReadEntry): void => {
+    for (const { path, mtime } of entriesSync(gunzipSync(archive), { strict: true })) {
       paths.push(path)
       times.add(Number(mtime))
     }
-    list({ sync: true, strict: true, onReadEntry }).end(gunzipSync(archive))
     expect([...times]).toEqual([0])
     expect(paths.slice(0, 4)).toEqual(['release.json', 'boot.mjs', 'health.mjs', 'outside/home/mine.ts'])
     expect(paths).toContain('package.json')

@@ -86,7 +86,10 @@ export class Member {
     }
     const admitted = (): void => {
       if (this.isReady) begin()
-      else this.#callers.push(() => void (call.settled || begin()))
+      else
+        this.#callers.push(() => {
+          if (!call.settled) begin()
+        })
     }
     if (this.health === 'paused' || !this.isReady) this.#unread.push(call)
     this.receive(admitted)

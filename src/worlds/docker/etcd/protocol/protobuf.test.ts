@@ -9,7 +9,11 @@ import { definitionOf, METHODS } from './methods.ts'
 import { int64, integer, Message, text, uint64 } from './protobuf.ts'
 
 const file = fileURLToPath(import.meta.resolve('etcd3/proto/rpc.proto'))
-const described = new protobuf.Root().loadSync(file, { keepCase: true })
+const loaded = new protobuf.Root().loadSync(file, { keepCase: true })
+// Our tables know no `oneof`, which does not show on the wire. With it, theirs would drop all fields of one but the last.
+const described = protobuf.Root.fromJSON(
+  JSON.parse(JSON.stringify(loaded, (key, value: unknown) => (key === 'oneofs' ? undefined : value))),
+)
 
 const SCALARS: Readonly<Record<string, fc.Arbitrary<unknown>>> = {
   bool: fc.boolean(),

@@ -47,6 +47,7 @@ function bench() {
   const heard: string[] = []
   const lost: string[] = []
   const connection = new DbusConnection(
+    // @ts-expect-error Node takes a pair of its own streams, its types only one of web streams
     Duplex.from({ readable: says, writable: sent }),
     ({ member, body }) => void heard.push(`${member} ${JSON.stringify(body[1])}`),
     (why) => void lost.push(why),
@@ -111,7 +112,7 @@ describe('a connection by D-Bus', () => {
     expect(String(sent.read())).toBe('\0AUTH EXTERNAL 30\r\n')
     says.write(OK)
     await turn()
-    const bytes = sent.read() as Buffer
+    const bytes = sent.read(sent.readableLength) as Buffer
     expect(bytes.subarray(0, 7).toString()).toBe('BEGIN\r\n')
     expect(bytes.subarray(7)).toEqual(
       Buffer.concat([encodeCall({ ...CALL, body: [['s', 'x']] }, 1), encodeCall({ ...CALL, body: [] }, 2)]),

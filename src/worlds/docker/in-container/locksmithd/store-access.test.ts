@@ -38,7 +38,9 @@ async function told(semaphore: Semaphore, lost: LostAnswers | undefined, ...aske
   let count = 0
   const losses = {
     inForce: () => lost && { how: lost, lost: count },
-    count: () => void count++,
+    count: () => {
+      count++
+    },
     ...{ record, random: () => 0, later: (_: number, then: () => void) => then() },
   }
   using access = new StoreAccess({ machine: 'm0', ports: [etcd.port], witness, losses })

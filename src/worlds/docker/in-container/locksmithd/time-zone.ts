@@ -1,8 +1,6 @@
 // The trial's calendar for a program that knows only the system's clock: a time zone so far from UTC that local times are those
 // of the trial, to the second. Source: RFC 9636, version 1 of the format.
 
-import { Temporal } from 'temporal-polyfill'
-
 /** Before the counts: the magic, the version and what is reserved. */
 const HEAD = Buffer.from('TZif'.padEnd(20, '\0'))
 /** No leap seconds and no transitions; one type of local time, and four characters for its name. */

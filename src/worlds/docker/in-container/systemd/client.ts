@@ -41,6 +41,7 @@ export class SystemdClient {
     this.#options = options
     // systemd only answers processes that it can see, so a process in its own PID namespace forwards the connection
     const bridge = spawnInside(options.systemd, ['systemd-stdio-bridge', '-p', `unix:path=${SOCKET}`])
+    // @ts-expect-error Node takes a pair of its own streams, its types only one of web streams
     const stream = Duplex.from({ readable: bridge.stdout, writable: bridge.stdin })
     this.#dbus = new DbusConnection(stream, (signal) => tell(signal, options), options.lost)
   }

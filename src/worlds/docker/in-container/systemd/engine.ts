@@ -60,7 +60,9 @@ async function list(path: string): Promise<readonly RunningContainer[]> {
 }
 
 /** Kills a container, which its engine does not start again. One that has ended is left alone. */
-export const killContainer = async (id: string): Promise<void> => void (await ask('POST', `/containers/${id}/kill`))
+export async function killContainer(id: string): Promise<void> {
+  await ask('POST', `/containers/${id}/kill`)
+}
 
 /** Something has happened to a container. */
 export interface ContainerEvent {
