@@ -201,8 +201,7 @@ export class OwnLockWrites {
     if (!('kvs' in answer)) return
     for (const { key, value, modRevision } of answer.kvs) {
       if (groupOfKey(key) === undefined) continue
-      const read = this.#read.get(key) ?? new Map<number, string>()
-      this.#read.set(key, read)
+      const read = this.#read.getOrInsertComputed(key, () => new Map())
       this.#lastRead.set(key, modRevision)
       read.set(modRevision, value)
     }

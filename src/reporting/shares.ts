@@ -137,8 +137,7 @@ function eachOnce<T extends WithHunt>(hunts: readonly T[]): Counted<T> {
   for (const { hunted, hunt } of withoutOutdone(measured).toSorted(byExtent)) {
     const parts = hunt.shares.flatMap(({ done, cut = [], ...about }) => {
       const key = keyOf(about)
-      const known = all.get(key) ?? { about, parts: new Map<number, boolean>() }
-      all.set(key, known)
+      const known = all.getOrInsertComputed(key, () => ({ about, parts: new Map<number, boolean>() }))
       return [...done, ...cut].map((index) => ({ known: known.parts, index, isWhole: done.includes(index) }))
     })
     const again = parts.filter(({ known, index }) => known.has(index)).length

@@ -62,11 +62,7 @@ export interface UnitLife {
 /** By name, in the order of the names. */
 export function unitLives(events: readonly Event[]): ReadonlyMap<string, UnitLife> {
   const lives = new Map<string, Life>()
-  const lifeOf = (name: string): Life => {
-    const life = lives.get(name) ?? new Life(name)
-    lives.set(name, life)
-    return life
-  }
+  const lifeOf = (name: string): Life => lives.getOrInsertComputed(name, () => new Life(name))
   events.forEach((event, index) => {
     switch (event.kind) {
       case 'store.put':

@@ -35,8 +35,7 @@ export class Silences {
   }
 
   #begin(machine: MachineId, from: number): void {
-    const spans = this.#spans.get(machine) ?? []
-    this.#spans.set(machine, spans)
+    const spans = this.#spans.getOrInsertComputed(machine, () => [])
     if (spans.length === 0 || spans.at(-1)?.to !== undefined) spans.push({ from })
   }
 

@@ -216,9 +216,7 @@ export class ControlServer implements AsyncDisposable {
   }
 
   #outcomeOf(step: number): PromiseWithResolvers<Outcome> {
-    const known = this.#outcomes.get(step) ?? Promise.withResolvers<Outcome>()
-    this.#outcomes.set(step, known)
-    return known
+    return this.#outcomes.getOrInsertComputed(step, () => Promise.withResolvers<Outcome>())
   }
 }
 

@@ -40,8 +40,7 @@ export class News {
 
   find(run: number, fingerprint: string): void {
     const batch = Math.floor((run - 1) / BATCH)
-    const finds = this.#finds.get(batch) ?? []
-    this.#finds.set(batch, finds)
+    const finds = this.#finds.getOrInsertComputed(batch, () => [])
     finds.push({ run, fingerprint })
   }
 

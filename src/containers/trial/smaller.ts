@@ -100,8 +100,7 @@ class Search {
   /** Runs a schedule until it has had so many runs. */
   async run(schedule: FaultSchedule, times: number, until: () => boolean = () => false): Promise<void> {
     const key = keyOf(schedule)
-    const sight = this.#sights.get(key) ?? { seen: 0, of: 0 }
-    this.#sights.set(key, sight)
+    const sight = this.#sights.getOrInsertComputed(key, () => ({ seen: 0, of: 0 }))
     while (sight.of < times && !until() && !this.over) {
       const trial = await this.#options.play(schedule)
       if (trial === undefined) {

@@ -21,8 +21,7 @@ export class RegistryReplay {
       this.#builder.apply([{ kind: 'delete', revision, key }], revision)
       return true
     }
-    const createRevision = this.#created.get(key) ?? revision
-    this.#created.set(key, createRevision)
+    const createRevision = this.#created.getOrInsert(key, revision)
     const kv = { key, value: event.value, createRevision, modRevision: revision, version: 1 }
     this.#builder.apply([{ kind: 'put', revision, kv }], revision)
     return true

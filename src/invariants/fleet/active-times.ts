@@ -27,8 +27,7 @@ export const activeTimesOf = memoised((view: View): ReadonlyMap<string, readonly
       continue
     }
     const { unit, machine, active } = event
-    const here = open.get(machine) ?? new Map<string, Mutable<ActiveTime>>()
-    open.set(machine, here)
+    const here = open.getOrInsertComputed(machine, () => new Map())
     const time = here.get(unit)
     if (active !== 'active') {
       if (time) time.end = event

@@ -20,8 +20,7 @@ export const containerRunsOf = memoised((view): readonly ContainerRun[] => {
   const runs: ContainerRun[] = []
   const running = new Map<string, Map<string, ContainerRun>>()
   for (const event of eventsAmong(view, 'unit.container-up', 'unit.container-down', 'machine.off')) {
-    const here = running.get(event.machine) ?? new Map<string, ContainerRun>()
-    running.set(event.machine, here)
+    const here = running.getOrInsertComputed(event.machine, () => new Map())
     if (event.kind === 'unit.container-up') {
       const its = copies.get(`${event.unit} ${event.machine}`) ?? []
       const copy = its[countWhere(its, ({ up }) => up.at <= event.at) - 1]

@@ -21,8 +21,7 @@ export class ShownUnits {
   }
 
   see(event: Shown, host: MachineId): void {
-    const here = this.#byHost.get(host) ?? new Map<string, Shown>()
-    this.#byHost.set(host, here)
+    const here = this.#byHost.getOrInsertComputed(host, () => new Map())
     if (event.load === 'not-found') here.delete(event.unit)
     else here.set(event.unit, event)
     if (!this.#isOfAnother(event.machine, host)) this.#byId.set(event.machine, here)

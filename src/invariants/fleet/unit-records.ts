@@ -33,8 +33,7 @@ export class UnitRecords {
   #mismatched: MachineId | undefined
 
   see(event: StoreEvent, { machine, unit }: StateKey): void {
-    const here = this.#records.get(machine) ?? new Map<string, Stored>()
-    this.#records.set(machine, here)
+    const here = this.#records.getOrInsertComputed(machine, () => new Map())
     if (event.kind === 'store.deleted') here.delete(unit)
     else here.set(unit, new Stored(event, unit, machine))
   }

@@ -85,11 +85,7 @@ const TOLD = ['machine.on', 'boot.slot', 'boot.good', 'slot.writing', 'slot.writ
 export const bootsOf = memoised((view: View): ReadonlyMap<MachineId, readonly Boot[]> => {
   if (!hasSlots(view)) return new Map()
   const readings = new Map<MachineId, Reading>()
-  const of = (machine: MachineId): Reading => {
-    const known = readings.get(machine) ?? new Reading()
-    readings.set(machine, known)
-    return known
-  }
+  const of = (machine: MachineId): Reading => readings.getOrInsertComputed(machine, () => new Reading())
   for (const event of eventsAmong(view, ...TOLD)) {
     if (event.kind === 'boot.slot') of(event.machine).booted(event)
     else if (event.kind === 'boot.good') readings.get(event.machine)?.proved(event)

@@ -87,8 +87,7 @@ export class JudgedRegistry {
 
   #keepOfUnit(name: UnitName, part: JobPart, write: Write): void {
     const { key, revision } = write
-    const known = this.#ofUnits.get(name) ?? {}
-    this.#ofUnits.set(name, known)
+    const known = this.#ofUnits.getOrInsertComputed(name, () => ({}))
     const value = write.kind === 'store.put' ? write.value : undefined
     if (part === 'job-state') known.claim = value
     else if (part === 'target') known.target = value

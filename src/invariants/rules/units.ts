@@ -54,7 +54,7 @@ function expressionOf(glob: string): RegExp | undefined {
   const source = parts.map((part) => {
     if (part === '*') return '[^/]*'
     if (part === '?') return '[^/]'
-    return part.startsWith('[') ? part : part.replace(/^\\/, '').replace(/[$()*+.?[\\\]^{|}]/, '\\$&')
+    return part.startsWith('[') ? part : RegExp.escape(part.replace(/^\\/, ''))
   })
   try {
     return new RegExp(`^${source.join('')}$`, 'su')

@@ -53,8 +53,7 @@ function* brokenOff(view: View): Generator<{ readonly begun: Checked; readonly c
   const machines = new Map<MachineId, Open>()
   const unanswered = new Set<Checked>()
   for (const event of eventsAmong(view, ...TELLING)) {
-    const open = machines.get(event.machine) ?? { begun: new Map<string, Checked>() }
-    machines.set(event.machine, open)
+    const open = machines.getOrInsertComputed(event.machine, () => ({ begun: new Map<string, Checked>() }))
     if (event.kind === 'answer.lost') {
       for (const begun of open.begun.values()) unanswered.add(begun)
     } else if (event.kind === 'machine.configured') {

@@ -69,11 +69,7 @@ function* denialsOf(view: View): Generator<Denial> {
     cataloguesOf(view).map(({ event, catalogue }) => [event, catalogue]),
   )
   const standings = new Map<string, Standing>()
-  const standingOf = (track: string): Standing => {
-    const known = standings.get(track) ?? new Standing()
-    standings.set(track, known)
-    return known
-  }
+  const standingOf = (track: string): Standing => standings.getOrInsertComputed(track, () => new Standing())
   let catalogue: Catalogue | undefined = FRESH
   let offeredAt = -Infinity
   for (const event of eventsAmong(view, 'store.put', 'store.deleted', 'update.checked')) {

@@ -21,8 +21,7 @@ export const failuresOf = memoised((view): Failures => {
   const unproved = new Map<MachineId, EventOf<'boot.slot'>>()
   let retried: Failures['retried']
   const add = (machine: MachineId, version: string, event: Event): void => {
-    const known = failed.get(machine) ?? new Map<string, Event>()
-    failed.set(machine, known)
+    const known = failed.getOrInsertComputed(machine, () => new Map())
     if (!known.has(version)) known.set(version, event)
   }
   for (const event of eventsAmong(view, 'boot.slot', 'boot.good', 'update.rolled-back', 'slot.writing', 'machine.on')) {

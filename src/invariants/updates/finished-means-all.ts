@@ -35,8 +35,7 @@ function calledFinished(view: View): Counted {
   for (const [revision, written] of Map.groupBy(instancesOf(view), (known) => known.revision)) {
     for (const { event, instance, previous } of written) {
       const track = (instance ?? previous)?.track ?? ''
-      const known = tracks.get(track) ?? new Map<string, Instance>()
-      tracks.set(track, known)
+      const known = tracks.getOrInsertComputed(track, () => new Map())
       if (instance) known.set(event.key, instance)
       else known.delete(event.key)
     }

@@ -61,11 +61,8 @@ interface FirstOffer {
 function* firstOffers(view: View): Generator<FirstOffer> {
   const offered = new Map<MachineId, Set<string>>()
   const installed = new Map<MachineId, Set<string>>()
-  const of = (all: Map<MachineId, Set<string>>, machine: MachineId): Set<string> => {
-    const known = all.get(machine) ?? new Set()
-    all.set(machine, known)
-    return known
-  }
+  const of = (all: Map<MachineId, Set<string>>, machine: MachineId): Set<string> =>
+    all.getOrInsertComputed(machine, () => new Set())
   for (const event of eventsAmong(view, 'update.checked', 'update.installed')) {
     const { machine, version } = event
     if (event.kind === 'update.installed') of(installed, machine).add(event.version)

@@ -28,8 +28,7 @@ const paces = memoised((view): ReadonlyMap<string, Pace> => {
   for (const { instance, previous, event } of instancesOf(view)) {
     const known = instance ?? previous
     if (known === undefined) continue
-    const pace = all.get(known.track) ?? { instances: new Map(), underWay: [], movedAt: 0 }
-    all.set(known.track, pace)
+    const pace = all.getOrInsertComputed(known.track, () => ({ instances: new Map(), underWay: [], movedAt: 0 }))
     if (instance) pace.instances.set(known.machine, instance)
     else pace.instances.delete(known.machine)
     const isSame =

@@ -29,8 +29,7 @@ export const rolloutRate: Invariant = {
       const { instance, previous, event, revision } = version
       const name = (instance ?? previous)?.track
       if (name === undefined) continue
-      const track = tracks.get(name) ?? new Track(longest(view, name))
-      tracks.set(name, track)
+      const track = tracks.getOrInsertComputed(name, () => new Track(longest(view, name)))
       const granted = isGrant(version)
       if (granted) judged++
       const over = instance && granted && excess(view, track, version, instance)

@@ -120,8 +120,7 @@ class Parser {
   #walk(from: Node, path: readonly string[]): readonly [Node, string] {
     let table = from
     for (const name of path.slice(0, -1)) {
-      const next = table.members.get(name) ?? this.#node('table')
-      table.members.set(name, next)
+      const next = table.members.getOrInsertComputed(name, () => this.#node('table'))
       table = next.kind === 'array' ? (next.items.at(-1) ?? next) : next
       if (table.kind !== 'table') this.#fail(`takes ${name} for a table`)
     }

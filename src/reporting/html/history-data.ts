@@ -43,9 +43,7 @@ export function historyDataOf(events: readonly Event[], focus: number): HistoryD
 }
 
 function placeIn(places: Map<string, number>, name: string): number {
-  const place = places.get(name) ?? places.size
-  places.set(name, place)
-  return place
+  return places.getOrInsert(name, places.size)
 }
 
 const longFields = (_: string, value: unknown): unknown =>

@@ -116,8 +116,7 @@ export function heldSpans(result: RunResult, end: number): ReadonlyMap<MachineId
       const holders = holdersOf(change)
       for (const holder of before) if (!holders.includes(holder)) tracks.get(holder)?.leave(change.at)
       for (const holder of holders) {
-        const track = tracks.get(holder) ?? new Track<'held'>()
-        tracks.set(holder, track)
+        const track = tracks.getOrInsertComputed(holder, () => new Track<'held'>())
         track.enter('held', change.at, change.index, 'holds the lock')
       }
       before = holders

@@ -80,8 +80,7 @@ function hatches(
   const placed = new Map<string, { readonly copy: CopyRun; readonly row: number }[]>()
   copies.forEach((copy, place) => {
     const key = placeKey(copy)
-    const own = placed.get(key) ?? []
-    placed.set(key, own)
+    const own = placed.getOrInsertComputed(key, () => [])
     own.push({ copy, row: rows[place] ?? 0 })
   })
   const boxes = changing.flatMap((span) => {

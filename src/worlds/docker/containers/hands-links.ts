@@ -92,9 +92,7 @@ export class Links implements AsyncDisposable {
   }
 
   #networkOf(target: Target): TargetNetwork {
-    const known = this.#networks.get(target.id) ?? new TargetNetwork(this.#making, target, this.#table)
-    this.#networks.set(target.id, known)
-    return known
+    return this.#networks.getOrInsertComputed(target.id, () => new TargetNetwork(this.#making, target, this.#table))
   }
 
   /** Renews what is in force when somebody else restarts a container. */

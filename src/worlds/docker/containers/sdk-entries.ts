@@ -31,8 +31,7 @@ export class SdkFolder {
   readonly #files = new Map<string, SdkEntries>()
 
   news(name: string, file: Buffer): readonly string[] {
-    const entries = this.#files.get(name) ?? new SdkEntries()
-    this.#files.set(name, entries)
+    const entries = this.#files.getOrInsertComputed(name, () => new SdkEntries())
     return entries.news(file)
   }
 }

@@ -19,8 +19,7 @@ export class PortForwarder implements AsyncDisposable {
   /** Where a port of a machine is reached; the same address for as long as the run lasts. */
   async url(machine: MachineId, port: number): Promise<string> {
     const name = `${machine}:${port}`
-    const listener = this.#listeners.get(name) ?? this.#open(name)
-    this.#listeners.set(name, listener)
+    const listener = this.#listeners.getOrInsertComputed(name, () => this.#open(name))
     return `http://127.0.0.1:${((await listener).address() as AddressInfo).port}`
   }
 

@@ -35,9 +35,7 @@ export class HostImages {
     const id = (await this.#idOf(name)) ?? (await this.#pulled(name))
     const known = await this.#blobs.manifestOf(id)
     if (known !== undefined) return known
-    const saving = this.#saving.get(id) ?? this.#save(id).finally(() => this.#saving.delete(id))
-    this.#saving.set(id, saving)
-    return saving
+    return this.#saving.getOrInsertComputed(id, () => this.#save(id).finally(() => this.#saving.delete(id)))
   }
 
   async #idOf(name: string): Promise<string | undefined> {

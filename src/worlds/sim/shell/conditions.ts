@@ -51,13 +51,12 @@ function isTrue(words: readonly string[]): boolean {
 
 /** @param pattern as it was written: `*`, `?` and `[…]` mean more than themselves, unless they are quoted */
 export function fits(value: string, pattern: string, expanded: (word: string) => string): boolean {
-  const literal = (text: string): string => text.replace(/[^\w\s]/g, '\\$&')
   let source = ''
   for (let i = 0; i < pattern.length;) {
     const [special] = /^(?:[*?]|\[[!^]?(?:\w|0-9|a-[fz]|A-[FZ])+\]|\$\w+)/.exec(pattern.slice(i)) ?? []
     const part = special ?? pattern.slice(i, partEnd(pattern, i))
     if (part === '*' || part === '?') source += part === '*' ? '.*' : '.'
-    else source += special?.startsWith('[') ? special.replace('[!', '[^') : literal(expanded(part))
+    else source += special?.startsWith('[') ? special.replace('[!', '[^') : RegExp.escape(expanded(part))
     i += part.length
   }
   return new RegExp(`^${source}$`, 's').test(value)

@@ -61,8 +61,7 @@ export class DetachedContainers {
 
   hearEngine({ action, id, at, attributes }: ContainerEvent): void {
     const { name: container = id, image = '', signal, exitCode } = attributes
-    const known = this.#known.get(id) ?? {}
-    this.#known.set(id, known)
+    const known = this.#known.getOrInsertComputed(id, () => ({}))
     const machine = this.#machine
     switch (action) {
       case 'attach':
