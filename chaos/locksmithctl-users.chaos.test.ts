@@ -98,7 +98,8 @@ test(
 
 /** root, as there must be one; `locksmith`, who may do all to reboot locks; `guest`, who may do nothing. */
 async function addUsers(url: string): Promise<void> {
-  const etcd = new Etcd3({ hosts: url, credentials: { rootCertificate: authorities } })
+  const grpcOptions = { 'grpc.ssl_target_name_override': 'localhost' } // Node names no IP address in a handshake
+  const etcd = new Etcd3({ hosts: url, credentials: { rootCertificate: authorities }, grpcOptions })
   const { auth } = etcd
   try {
     await auth.userAdd({ name: 'root', password: 'root' })
