@@ -265,16 +265,20 @@ export class SimCluster {
       if (member === leader) continue
       const before = member.connected
       member.connected = leader !== undefined && this.#election.canHear(leader, member)
-      if (member.connected) {
-        if (!before) this.#replication.bringUpToDate(member, () => this.#server.retry(member))
-      } else if (!member.stalled && member.losesContact(this.#timers.now())) {
-        this.#endWatchesLater(member)
-      }
+      if (!member.connected) this.#fallSilent(member)
+      else if (!before) this.#replication.bringUpToDate(member, () => this.#greeted(member))
     }
   }
 
-  /** Ends a member's watches after a while, unless it hears of a leader before. */
-  #endWatchesLater(member: Member): void {
+  /** A member has word from the leader. That may be the last: the leader may have gone while it was on its way. */
+  #greeted(member: Member): void {
+    if (!member.connected) this.#fallSilent(member)
+    this.#server.retry(member)
+  }
+
+  /** A member hears no leader from now on. Its watches end after a while, unless it hears of one before. */
+  #fallSilent(member: Member): void {
+    if (member.stalled || !member.losesContact(this.#timers.now())) return
     const since = member.silentSince
     const review = (): void => {
       if (member.silentSince === since) this.#watches.memberLeaderless(member)

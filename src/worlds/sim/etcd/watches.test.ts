@@ -186,6 +186,18 @@ describe('a watch', () => {
     expect(made.outcome).toMatchObject({ kind: 'ok' })
   })
 
+  test('breaks too where the last word of a leader arrives when that is gone already', () => {
+    const t = watching()
+    t.open()
+    t.isolate(t.member)() // the leader greets a member that is back
+    for (const member of t.members) if (member !== t.member) t.cluster.pause(member)
+    t.pass(4 * ELECTION_MS + 50)
+    expect(t.told()).toEqual(['broken'])
+    const refused = t.ask(t.host, watch({ key: 'a/', mailbox: t.mailbox }, { member: t.member }))
+    t.pass(50)
+    expect(refused.outcome).toEqual({ kind: 'fail', reason: 'no leader' })
+  })
+
   test('falls silent during a pause, and goes on after it', () => {
     const t = watching()
     t.open()
