@@ -110,6 +110,9 @@ function onlyKey({ answers: [read] }: TxnAnswer): KeyValue | undefined {
   return read?.kind === 'range' ? read.kvs[0] : undefined
 }
 
+/** Why a claim that is known only from a snapshot was not deleted. */
+export const SESSION_ENDED = 'the session has ended'
+
 /**
  * Deletes the machine's claim. `ok`: the machine does not hold it any more.
  * @param held the claim as this agent got it; undefined: it is known only from a snapshot
@@ -143,7 +146,7 @@ export function* unclaim(
   })
   if (removed.kind !== 'ok') return removed
   const left = removed.value.succeeded ? undefined : onlyKey(removed.value)
-  if (left?.modRevision === revision && isOwn(claimant, left)) return fail('the session has ended')
+  if (left?.modRevision === revision && isOwn(claimant, left)) return fail(SESSION_ENDED)
   if (left === undefined || !isOwn(claimant, left)) {
     // deleted by this attempt, or by an earlier one whose answer was lost
     yield* record<FleetFact>({ kind: 'unit.unclaimed', unit, machine, hash, revision: removed.value.revision })

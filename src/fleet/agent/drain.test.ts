@@ -1,4 +1,5 @@
 import { describe, expect, test } from '@jest/globals'
+import { leaseRevoke } from '../../store/contract.ts'
 import { agentTrial, fileOf } from './agent-fixture.ts'
 import { drain } from './drain.ts'
 
@@ -16,7 +17,7 @@ function running() {
     daemon.endAgent()
     t.m0.does(drain(daemon.parts))
   }
-  return { ...t, manager: t.m0.manager, leave }
+  return { ...t, manager: t.m0.manager, session: daemon.parts.session, leave }
 }
 
 describe('a machine that leaves', () => {
@@ -31,6 +32,20 @@ describe('a machine that leaves', () => {
       'unit.unclaimed',
       'fleet.left',
     ])
+  })
+
+  test.each([
+    ['does not know it yet', true],
+    ['has no new one yet', false],
+  ])('gives back its claims when its lease has ended and it %s', (_, believesInIt) => {
+    const t = running()
+    t.ask(t.operator, leaseRevoke(t.session.lease as string))
+    t.pass(50)
+    if (!believesInIt) for (let ms = 0; ms < 3000 && t.session.lease !== undefined; ms++) t.pass(1)
+    expect([t.session.lease !== undefined, t.claimant(UNIT)]).toEqual([believesInIt, 'm0'])
+    t.leave()
+    t.pass(500)
+    expect(t.claimant(UNIT)).toBeUndefined()
   })
 
   test('keeps the claim of what has not stopped, and kills it in the end', () => {

@@ -8,7 +8,7 @@ import type { ManagedUnit, UnitManager } from '../manager/manager.ts'
 import { claimsOf } from '../placement/claims-of.ts'
 import { tiesOf } from '../placement/ties.ts'
 import type { UnitName } from '../unit.ts'
-import { unclaim, unclaimAfterLeaving } from './claims.ts'
+import { SESSION_ENDED, unclaim, unclaimAfterLeaving } from './claims.ts'
 import { calledAtLast, isAtRest, mayRun } from './current.ts'
 import { keepFence } from './fence.ts'
 import { noteFiles } from './files.ts'
@@ -30,13 +30,10 @@ export function* drain(parts: FleetParts): Program<void> {
     yield* untilAllStopped(parts, config.tuning.fenceMs, () => giveBackStopped(parts, memory))
   }
   if (manager.units().some(mayRun)) return
-  const hadSession = session.lease !== undefined
   yield* session.leave()
-  // a claim that was on its way when the agent ended shows only now; without a session no other can follow
-  const late =
-    hadSession && cache.snapshot
-      ? claimsOf(cache.snapshot, config.machine).filter((name) => !memory.busy.has(name))
-      : []
+  // left are the claims of a session that had run out, and one that was on its way when the agent ended; no other can follow
+  const claims = cache.snapshot ? claimsOf(cache.snapshot, config.machine) : []
+  const late = claims.filter((name) => !memory.busy.has(name))
   if (late.length > 0) yield* unclaimAfterLeaving(config.machine, late)
 }
 
@@ -73,7 +70,11 @@ function* giveBackStopped({ manager, cache, session, config }: FleetParts, { bus
     const here = lookAt(manager.units()).units.get(name)
     busy.add(name) // once
     const hash = here?.hash ?? cache.snapshot?.jobs.get(name)?.unit?.hash ?? ''
-    yield* unclaim({ machine, lease }, name, hash, undefined)
+    const given = yield* unclaim({ machine, lease }, name, hash, undefined)
+    if (given.kind === 'fail' && given.reason === SESSION_ENDED) {
+      busy.delete(name) // it goes with the others, once the machine has left
+      return
+    }
   }
 }
 
