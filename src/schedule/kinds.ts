@@ -79,11 +79,9 @@ const subsets = <T>(values: readonly T[]): readonly (readonly T[])[] =>
 
 /** Those of the fields that the step has, each with its text. */
 function textsIn(step: Operation, fields: readonly string[]): readonly (readonly [field: string, text: string])[] {
-  const values = new Map<string, unknown>(Object.entries(step))
-  return fields.flatMap((field) => {
-    const value = values.get(field)
-    return typeof value === 'string' ? [[field, value] as const] : []
-  })
+  return fields
+    .map((field) => [field, Reflect.get(step, field) as unknown] as const)
+    .filter((entry): entry is readonly [string, string] => typeof entry[1] === 'string')
 }
 
 const machinesIn = (step: Operation) => textsIn(step, kindOf(step).machineFields ?? ['machine'])

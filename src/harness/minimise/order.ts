@@ -76,14 +76,15 @@ export const textOf = ({ seed, startsAt, steps, topology, tuning }: Schedule): s
 
 const fieldsOf = (value: object) => Object.entries(value).sort(([one], [other]) => (one < other ? -1 : 1))
 
-/** What stands in the list before a schedule is simpler than it. */
-export function simplestFirst(schedules: readonly Schedule[]): readonly Schedule[] {
-  const measured = schedules.map((schedule) => ({ schedule, measures: MEASURES.map((measure) => measure(schedule)) }))
-  const first = (one: readonly number[], other: readonly number[]): number => {
-    const at = one.findIndex((value, index) => value !== other[index])
-    return at === -1 ? 0 : (one[at] as number) - (other[at] as number)
-  }
-  return measured.toSorted((one, other) => first(one.measures, other.measures)).map(({ schedule }) => schedule)
+/**
+ * What comes before a schedule is simpler than it. Of a thousand the first few may be all that is tried, so each is measured only
+ * as far as it takes to tell it from those that come next.
+ */
+export function* simplestFirst(schedules: readonly Schedule[], from = 0): Generator<Schedule, void, void> {
+  const measure = MEASURES[from]
+  if (measure === undefined || schedules.length < 2) return yield* schedules
+  const alike = [...Map.groupBy(schedules, measure)].sort(([one], [other]) => one - other)
+  for (const [, each] of alike) yield* simplestFirst(each, from + 1)
 }
 
 /** From 1; what is not in the list comes after it. */

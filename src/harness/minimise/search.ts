@@ -91,33 +91,36 @@ export class Search {
 
   /** Takes the simplest of them that fails, if it is simpler. No more than so many are looked at. */
   trySimplest(candidates: readonly Schedule[], most: number): boolean {
-    return this.#takeFirst(
-      this.#inOrder(candidates)
-        .slice(0, most)
-        .filter((each) => isSimpler(each, this.best)),
-    )
+    const first = this.#inOrder(candidates).take(most)
+    return this.#takeFirst(first.filter((each) => isSimpler(each, this.best)))
   }
 
   /** The same, but any will do that has no more steps: finds that go on from the same schedule end in the same one. */
   startOver(candidates: readonly Schedule[], most: number): boolean {
     const short = candidates.filter(({ steps }) => steps.length <= this.best.steps.length)
-    return this.#takeFirst(this.#inOrder(short).slice(0, most))
+    return this.#takeFirst(this.#inOrder(short).take(most))
   }
 
   /** A search that begins with the first of them that fails, however many steps that has; undefined: none does. */
   fromFirstOf(candidates: readonly Schedule[]): Search | undefined {
     const other = this.from(this.best)
-    return other.#takeFirst(candidates.map((each) => inNormalForm(each, this.#options.keepTopology)))
+    return other.#takeFirst(candidates.values().map((each) => inNormalForm(each, this.#options.keepTopology)))
       ? other
       : undefined
   }
 
-  #inOrder(candidates: readonly Schedule[]): readonly Schedule[] {
-    const normal = candidates.map((candidate) => inNormalForm(candidate, this.#options.keepTopology))
-    return simplestFirst([...new Map(normal.map((each) => [textOf(each), each])).values()])
+  /** Each once. */
+  *#inOrder(candidates: readonly Schedule[]): Generator<Schedule, void, void> {
+    const texts = new Set<string>()
+    for (const each of simplestFirst(candidates.map((one) => inNormalForm(one, this.#options.keepTopology)))) {
+      const text = textOf(each)
+      if (texts.has(text)) continue
+      texts.add(text)
+      yield each
+    }
   }
 
-  #takeFirst(normal: readonly Schedule[]): boolean {
+  #takeFirst(normal: IteratorObject<Schedule>): boolean {
     const isTaken = normal.some((candidate) => this.#takeIfFails(candidate))
     this.#isNormal ||= isTaken
     return isTaken
