@@ -4,8 +4,10 @@ import { expect, test } from '@jest/globals'
 import { withCalls } from '../platforms/seeded-bugs/engine-calls.ts'
 import { unrecorded } from '../platforms/seeded-bugs/installs-unrecorded.ts'
 import { type Change, withStoreCalls } from '../platforms/seeded-bugs/store-calls.ts'
+import { isBroken } from '../src/harness/judge.ts'
+import { invariants } from '../src/invariants/index.ts'
 import { Mailbox, ok, type Platform, type Program, REALISTIC_UPDATES, reference, sleep } from '../src/index.ts'
-import { complaints, judged, PUBLISH, start, WITH_UNITS, WITH_UPDATES } from './own-pieces-fixture.ts'
+import { complaints, judged, PUBLISH, start, tried, WITH_UNITS, WITH_UPDATES } from './own-pieces-fixture.ts'
 
 const { updateEngine, fleet } = reference
 
@@ -41,6 +43,10 @@ test.each([
   expect(complaints(without(kind), spec, [step])).toEqual([
     expect.stringMatching(`^events-recorded: .* ${kind}, though`),
   ])
+  // nor does shrinking, which asks for one promise at a time
+  const { schedule, recording } = tried(without(kind), spec, [step])
+  const broken = invariants.map(({ id }) => id).filter((id) => isBroken(id, schedule, recording.events))
+  expect(broken).toEqual(['events-recorded'])
 })
 
 test('a fleet engine that records no unit.placed holds, as no judge is misled, and is told of it', () => {

@@ -13,17 +13,21 @@ export const start = (at: number, unit: string, ...xFleet: readonly string[]): S
   file: ['[Service]', 'ExecStart=/usr/bin/app', '[X-Fleet]', ...xFleet].join('\n'),
 })
 
-export function judged(platform: Platform, spec: Partial<MachineSpec>, steps: readonly Step[], tuning = QUICK_UPDATES) {
+export function tried(platform: Platform, spec: Partial<MachineSpec>, steps: readonly Step[], tuning = QUICK_UPDATES) {
   const machines: MachineSpec[] = [
     { id: 'm0', roles: ['etcd'], group: 'store', strategy: 'off' },
     { id: 'm1', roles: ['worker'], group: '', strategy: 'etcd-lock', ...spec },
   ]
   const setting = { topology: { machines }, tuning }
-  const { judgement } = runTrialNow(
+  return runTrialNow(
     simWorld,
     { seatrial: 'schedule', version: 1, seed: 0, ...(spec.fleet ? withFleetTimes(setting) : setting), steps },
     platform,
   )
+}
+
+export function judged(...trial: Parameters<typeof tried>) {
+  const { judgement } = tried(...trial)
   if (judgement.verdict === 'harness-fault') throw new Error(JSON.stringify(judgement.assumptions))
   return judgement
 }

@@ -24,8 +24,10 @@ export interface OwnPromises {
   readonly except?: readonly string[]
 }
 
-const promisesOf = ({ invariants: own = [], except = [] }: OwnPromises): readonly Invariant[] =>
-  [...invariants, ...own].filter(({ id }) => !except.includes(id))
+function promisesOf({ invariants: own = [], except }: OwnPromises): readonly Invariant[] {
+  const all = invariants.concat(own)
+  return except ? all.filter(({ id }) => !except.includes(id)) : all
+}
 
 /** @param tried a setting alone will do; what a schedule expects of its units is taken into account */
 export function judge(tried: Setting | Schedule, events: readonly Event[], own: OwnPromises = {}): Judgement {
@@ -60,8 +62,9 @@ export function judge(tried: Setting | Schedule, events: readonly Event[], own: 
 
 /** Whether this one promise is broken: far less work than a whole judgement. */
 export function isBroken(id: string, schedule: Schedule, events: readonly Event[], own: OwnPromises = {}): boolean {
-  const promises = promisesOf(own).filter((each) => each.id === id)
-  return worst(judgeInvariants(viewOf(schedule, events, expectedOf(schedule)), promises)) === 'violated'
+  const view = viewOf(schedule, events, expectedOf(schedule))
+  const isViolated = promisesOf(own).some((each) => each.id === id && each.judge(view).kind === 'violated')
+  return isViolated && !notJudged(view).has(id) // last, since it takes longer than most judges
 }
 
 function judgeInvariants(view: View, promises: readonly Invariant[]): readonly InvariantVerdict[] {
