@@ -92,7 +92,7 @@ const rooms = [
     code: [
       ...[
         'history',
-        'runtime/range-error\\.ts',
+        'runtime/(?:range-error|remembered)\\.ts',
         'machine/(?:topology|window|window-times|reboot|tuning|unlock-command)\\.ts',
         'locksmith/(?:semaphore|window|fleetlock/airlock-document)\\.ts',
       ],

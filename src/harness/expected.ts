@@ -6,6 +6,7 @@ import { parseTypedUnitFile } from '../fleet/unit-file/typed.ts'
 import type { AskedOfLock, BroughtFile, Expected, TakenOut, WantedState } from '../invariants/history/expected.ts'
 import { readByJudge } from '../invariants/rules/requirements.ts'
 import { FLEETLOCK_HOST, machineOf, registeredAs, type Topology, UPDATES_HOST } from '../machine/topology.ts'
+import { remembered } from '../runtime/remembered.ts'
 import type { Schedule, Step } from '../schedule/schedule.ts'
 import { type Behaviour, ILL, SOUND, UNTRUSTED } from '../worlds/world.ts'
 import { askedOfReleases } from './asked-of-releases.ts'
@@ -112,12 +113,15 @@ const WANTED: Partial<Record<Step['do'], WantedState['state']>> = {
   'destroy-unit': 'destroyed',
 }
 
+/** @throws UnitFileInvalid */
+const asStored = remembered((file) => serialiseUnitFile(parseTypedUnitFile(file)))
+
 export const broughtFile = (unit: string, file: string): BroughtFile => ({
   unit,
   file,
   read() {
     try {
-      return readByJudge(unit, serialiseUnitFile(parseTypedUnitFile(file)))
+      return readByJudge(unit, asStored(file))
     } catch (error) {
       if (error instanceof UnitFileInvalid) return undefined
       throw error

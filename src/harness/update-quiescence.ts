@@ -2,11 +2,11 @@
 // nothing for it to do, and nothing is under way on it.
 
 import type { Event, EventOf, MachineId } from '../history/event.ts'
+import { catalogueIn } from '../invariants/updates/releases.ts'
 import type { Setting } from '../machine/setting.ts'
 import { Refusals } from './refusals.ts'
 import { ToldReleases } from './told-releases.ts'
 import { channelOf, type Group } from '../updates/rollout/catalogue.ts'
-import { CatalogueCorrupt, decodeCatalogue } from '../updates/rollout/catalogue-codec.ts'
 import { decodeInstance, InstanceCorrupt } from '../updates/server/instance-codec.ts'
 import { CATALOGUE_KEY, INSTANCES_PREFIX } from '../updates/server/keys.ts'
 
@@ -129,16 +129,15 @@ export class UpdateQuiescence {
   }
 
   #seeCatalogue({ value }: EventOf<'store.put'>): void {
-    try {
-      const catalogue = decodeCatalogue(value)
+    const catalogue = catalogueIn(value)
+    // an operator's own edit says nothing
+    if (catalogue) {
       const versionFor = ({ channel }: Group) => channelOf(catalogue, channel)?.version ?? undefined
       this.#offered = new Map(catalogue.groups.map((group) => [group.track, versionFor(group)]))
       const open = catalogue.groups.filter(({ policy }) => policy.updatesEnabled && policy.officeHours)
       this.#tracksWithHours = new Set(open.map(({ track }) => track))
       const patient = catalogue.groups.filter(({ policy }) => policy.updateTimeoutMs > this.#trialMs)
       this.#patientTracks = new Set(patient.map(({ track }) => track))
-    } catch (error) {
-      if (!(error instanceof CatalogueCorrupt)) throw error // an operator's own edit says nothing
     }
     this.changed()
   }

@@ -15,3 +15,13 @@ test('neither long texts nor ever new ones pile up', () => {
   for (let count = 0; count < MOST_TEXTS; count++) read(String(count))
   expect(read('first')).not.toBe(first)
 })
+
+test('of longer texts, where they are asked for, fewer are kept', () => {
+  const longest = 4 * LONGEST_TEXT
+  const read = remembered((text) => ({ text }), longest)
+  const long = 'x'.repeat(longest)
+  const first = read(long)
+  expect(read(long)).toBe(first)
+  for (let count = 0; count < MOST_TEXTS / 4; count++) read(String(count))
+  expect(read(long)).not.toBe(first)
+})

@@ -7,6 +7,7 @@ import type { Catalogue } from '../../updates/rollout/catalogue.ts'
 import { CatalogueCorrupt, decodeCatalogue } from '../../updates/rollout/catalogue-codec.ts'
 import { CATALOGUE_KEY } from '../../updates/server/keys.ts'
 import type { EventOf } from '../../history/event.ts'
+import { remembered } from '../../runtime/remembered.ts'
 import { eventsOf } from '../history/kinds.ts'
 import { memoised } from '../history/memo.ts'
 import type { View, Write } from '../history/view.ts'
@@ -28,24 +29,28 @@ export const cataloguesOf = memoised((view: View): readonly CatalogueVersion[] =
   const versions = writes.map((event) => ({
     revision: event.revision,
     event,
-    catalogue: event.kind === 'store.put' ? readable(event.value) : FRESH,
+    catalogue: event.kind === 'store.put' ? catalogueIn(event.value) : FRESH,
   }))
   const told = eventsOf(view, 'updates.told').map((event) => ({
     revision: event.revision,
     event,
-    catalogue: readable(event.catalogue),
+    catalogue: catalogueIn(event.catalogue),
   }))
   return [NOTHING_YET, ...versions, ...told]
 })
 
-function readable(document: string): Catalogue | undefined {
+/** One with a dozen releases is shorter. */
+const USUAL_CATALOGUE = 8_192
+
+/** Undefined: the document is none. Most trials of a hunt publish the same few. */
+export const catalogueIn = remembered((document): Catalogue | undefined => {
   try {
     return decodeCatalogue(document)
   } catch (error) {
     if (error instanceof CatalogueCorrupt) return undefined
     throw error
   }
-}
+}, USUAL_CATALOGUE)
 
 /** The catalogue as of a revision. */
 export const catalogueAt = (view: View, revision: number): Catalogue | undefined =>
