@@ -12,6 +12,9 @@ import { runTool } from '../src/worlds/docker/images/tools.ts'
 /** For one build: its modules may have to be downloaded first. */
 const BUILD_WITHIN_MS = 240_000
 
+/** Go's cache goes by `-trimpath`: with it, what was compiled for the images of etcd and Toxiproxy is not compiled again. */
+const AS_IMAGES = ['-trimpath', '-buildvcs=false', '-ldflags', '-s -w']
+
 const hasGo = spawnSync('go', ['version']).status === 0
 if (!hasGo) process.stderr.write('the real tools were not tried: there is no Go here to build them\n')
 
@@ -26,7 +29,7 @@ export function goTool(folder: string, packagePath: string, env: Readonly<Record
   const out = mkdtempSync(join(tmpdir(), 'seatrial-go-'))
   const program = join(out, basename(packagePath))
   beforeAll(async () => {
-    await runTool('go', ['build', '-buildvcs=false', '-o', program, packagePath], {
+    await runTool('go', ['build', ...AS_IMAGES, '-o', program, packagePath], {
       cwd: fileURLToPath(new URL(folder, import.meta.url)),
       env: { CGO_ENABLED: '0', GOWORK: 'off', ...env },
       timeoutMs: BUILD_WITHIN_MS,

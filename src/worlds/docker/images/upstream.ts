@@ -24,7 +24,7 @@ export interface Upstream {
   readonly binary: string
 }
 
-/** From nothing and without a build cache, on two cores: 35 s. */
+/** From nothing and without a build cache, on two slow cores: two minutes. */
 const GO_BUILD_WITHIN_MS = 600_000
 
 export function upstreamSources(engine: Engine, upstream: Upstream, { report }: BuildHooks): ImageSources {
