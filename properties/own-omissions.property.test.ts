@@ -43,7 +43,7 @@ test.each([
   expect(complaints(without(kind), spec, [step])).toEqual([
     expect.stringMatching(`^events-recorded: .* ${kind}, though`),
   ])
-  // nor does shrinking, which asks for one promise at a time
+  // shrinking asks for one promise at a time, and has to come to the same
   const { schedule, recording } = tried(without(kind), spec, [step])
   const broken = invariants.map(({ id }) => id).filter((id) => isBroken(id, schedule, recording.events))
   expect(broken).toEqual(['events-recorded'])
