@@ -80,6 +80,14 @@ describe('fleet-settles', () => {
     })
   })
 
+  // in containers the store's last words arrive while the run is being ended
+  test('has had no time for what happens after the end', () => {
+    const story = settling(running()).phase('judge').wait(4).create('b.service')
+    expect(about(story.judged(), 'fleet-settles')).toMatchObject({
+      why: expect.stringContaining('but the fleet had only 0 ms for it'),
+    })
+  })
+
   test('is violated all the same where another service goes on and on', () => {
     const story = settling(running().create('b.service').place('b.service', 'm1').load('b.service', 'm1'))
     for (let i = 0; i < 10; i++)

@@ -60,7 +60,7 @@ export const fleetSettles: Invariant = {
 
 /** Why what is pending is no violation yet. */
 function tooEarly({ tuning: { settleMs } }: View, hadMs: number, mayTakeMs: number): string {
-  const had = `the fleet had only ${Math.floor(hadMs)} ms for it, of the ${Math.ceil(mayTakeMs)} ms that it may take`
+  const had = `the fleet had only ${Math.max(0, Math.floor(hadMs))} ms for it, of the ${Math.ceil(mayTakeMs)} ms that it may take`
   return settleMs < mayTakeMs ? `${had}: settleMs of the tuning is only ${settleMs}` : had
 }
 

@@ -11,3 +11,11 @@ test('a slot that stays is shown with who asked for it and with the good boot, a
     violation: { says: expect.stringMatching(/, after the cluster has had 00:20\.0 to settle\.$/), events },
   })
 })
+
+// in containers the machines' last words arrive while the run is being ended
+test('a boot that is good only after the end has had no time to give its slot back', () => {
+  const story = new LockStory(2).acquire('m0').begin('m0').off('m0').phase('heal').phase('settle').phase('judge')
+  expect(about(story.back('m0').judged(), 'locks-drain')).toMatchObject({
+    why: expect.stringMatching(/, but had only 0 ms to give it back$/),
+  })
+})

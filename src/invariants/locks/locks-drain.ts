@@ -50,7 +50,7 @@ export const locksDrain: Invariant = {
           continue
         }
         if (idleMs < toleratedMs(view)) {
-          late ??= `${still}, but had only ${idleMs} ms to give it back`
+          late ??= `${still}, but had only ${Math.max(0, Math.floor(idleMs))} ms to give it back`
           continue
         }
         if (membersOf(view.topology).length > 0 && !hasQuorum(view)) {
