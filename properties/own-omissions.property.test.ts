@@ -2,30 +2,22 @@
 
 import { expect, test } from '@jest/globals'
 import { withCalls } from '../platforms/seeded-bugs/engine-calls.ts'
-import { unrecorded } from '../platforms/seeded-bugs/installs-unrecorded.ts'
 import { type Change, withStoreCalls } from '../platforms/seeded-bugs/store-calls.ts'
 import { isBroken } from '../src/harness/judge.ts'
 import { invariants } from '../src/invariants/index.ts'
-import { Mailbox, ok, type Platform, type Program, REALISTIC_UPDATES, reference, sleep } from '../src/index.ts'
-import { complaints, judged, PUBLISH, start, tried, WITH_UNITS, WITH_UPDATES } from './own-pieces-fixture.ts'
+import {
+  Mailbox,
+  ok,
+  type Platform,
+  type Program,
+  QUICK_UPDATES,
+  REALISTIC_UPDATES,
+  reference,
+  sleep,
+} from '../src/index.ts'
+import { complaints, judged, PUBLISH, start, tried, WITH_UNITS, WITH_UPDATES, without } from './own-pieces-fixture.ts'
 
-const { updateEngine, fleet } = reference
-
-const without = (kind: string): Platform => ({
-  ...reference,
-  updateEngine: (context, handle) => unrecorded(kind, updateEngine(context, handle)),
-  fleet: {
-    ...fleet,
-    engine: (parts) => unrecorded(kind, fleet.engine(parts)),
-    agent: (parts) => unrecorded(kind, fleet.agent(parts)),
-    answerApi: (request, parts) => unrecorded(kind, fleet.answerApi(request, parts)),
-    openSession(config, memory) {
-      const session = fleet.openSession(config, memory)
-      const run = session.run.bind(session)
-      return Object.assign(session, { run: () => unrecorded(kind, run()) })
-    },
-  },
-})
+const { updateEngine } = reference
 
 test.each([
   { kind: 'slot.written', spec: WITH_UPDATES, step: PUBLISH },
@@ -47,6 +39,48 @@ test.each([
   const { schedule, recording } = tried(without(kind), spec, [step])
   const broken = invariants.map(({ id }) => id).filter((id) => isBroken(id, schedule, recording.events))
   expect(broken).toEqual(['events-recorded'])
+})
+
+const STAYS_UP = { ...WITH_UPDATES, strategy: 'off' } as const
+const onceInstalled = { on: 'update.installed', plusMs: 100 } as const
+const POWER_CUT = { when: onceInstalled, do: 'power-cut', machine: 'm1', forMs: 1_000 } as const
+const NO_ARCHIVE = { ...PUBLISH, when: onceInstalled, version: '1.9.0', behaviour: 'no-archive' } as const
+const GARBLE = { when: { at: 4_000 }, do: 'garble-state', unit: 'a.service', state: '' } as const
+const GARBAGE = { when: { at: 0 }, do: 'leave-garbage', record: 'unit', name: 'stray.service', garbage: '{' } as const
+
+test.each([
+  {
+    kind: 'update.installed',
+    though: 'it installs within the time of a call after its boot',
+    spec: STAYS_UP,
+    steps: [{ ...PUBLISH, when: { at: 0 } }],
+    tuning: { ...QUICK_UPDATES, callTimeoutMs: 3_000 },
+  },
+  {
+    kind: 'update.checked',
+    though: 'there is no release',
+    spec: WITH_UPDATES,
+    steps: [{ when: { at: 9_000 }, do: 'wait' } as const],
+  },
+  { kind: 'slot.writing', though: 'it never asks for a reboot', spec: STAYS_UP, steps: [PUBLISH, POWER_CUT] },
+  { kind: 'slot.written', though: 'it never asks for a reboot', spec: STAYS_UP, steps: [PUBLISH, POWER_CUT] },
+  { kind: 'slot.writing', though: 'its update is never booted', spec: STAYS_UP, steps: [PUBLISH, NO_ARCHIVE] },
+  {
+    kind: 'unit.asked',
+    though: 'a step records one for the same unit later',
+    spec: WITH_UNITS,
+    steps: [start(2_000, 'a.service'), GARBLE],
+  },
+  { kind: 'unit.asked', though: 'a step records one', spec: WITH_UNITS, steps: [GARBAGE, start(2_000, 'a.service')] },
+])('whoever records no $kind is told so, though $though', ({ kind, spec, steps, tuning }) => {
+  expect(complaints(reference, spec, steps, tuning)).toEqual([])
+  expect(complaints(without(kind), spec, steps, tuning)).toEqual([
+    expect.stringMatching(`^events-recorded: .* ${kind}, though`),
+  ])
+})
+
+test('an API that nobody has asked owes no unit.asked for what a step has left in the registry', () => {
+  expect(complaints(without('unit.asked'), WITH_UNITS, [GARBAGE])).toEqual([])
 })
 
 test('a fleet engine that records no unit.placed holds, as no judge is misled, and is told of it', () => {

@@ -1,6 +1,15 @@
 // Small fixed trials for pieces of one's own: one member of the store, and one machine that has the piece.
 
-import { type MachineSpec, type Platform, QUICK_UPDATES, runTrialNow, simWorld, type Step } from '../src/index.ts'
+import { unrecorded } from '../platforms/seeded-bugs/installs-unrecorded.ts'
+import {
+  type MachineSpec,
+  type Platform,
+  QUICK_UPDATES,
+  reference,
+  runTrialNow,
+  simWorld,
+  type Step,
+} from '../src/index.ts'
 import { withFleetTimes } from '../src/schedule/fleet-arbitrary.ts'
 
 export const WITH_UNITS = { fleet: { metadata: {} } }
@@ -38,3 +47,22 @@ export function complaints(...trial: Parameters<typeof judged>): readonly string
     verdict.kind === 'holds' ? [] : `${id}: ${verdict.kind === 'violated' ? verdict.violation.says : verdict.why}`,
   )
 }
+
+const { updateEngine, fleet } = reference
+
+/** The reference, whose pieces record no events of this kind. */
+export const without = (kind: string): Platform => ({
+  ...reference,
+  updateEngine: (context, handle) => unrecorded(kind, updateEngine(context, handle)),
+  fleet: {
+    ...fleet,
+    engine: (parts) => unrecorded(kind, fleet.engine(parts)),
+    agent: (parts) => unrecorded(kind, fleet.agent(parts)),
+    answerApi: (request, parts) => unrecorded(kind, fleet.answerApi(request, parts)),
+    openSession(config, memory) {
+      const session = fleet.openSession(config, memory)
+      const run = session.run.bind(session)
+      return Object.assign(session, { run: () => unrecorded(kind, run()) })
+    },
+  },
+})

@@ -4,7 +4,7 @@ import type { JobPart } from '../../fleet/registry/keys.ts'
 import { parseKey } from '../../fleet/registry/parse-key.ts'
 import { hasFleet, machineOf } from '../../machine/topology.ts'
 import { isCalm } from '../history/calm.ts'
-import { heardBy } from '../history/clock-slack.ts'
+import { CLOCK_SLACK_MS, heardBy } from '../history/clock-slack.ts'
 import { eventsOf } from '../history/kinds.ts'
 import type { View, Write } from '../history/view.ts'
 import { type Duty, everRecords, type Omission, wasNoticed } from './omission.ts'
@@ -13,12 +13,7 @@ const OF_REST = ['fleet-settles', 'units-at-once', 'minority-tolerated', 'states
 
 export const OF_FLEET: readonly Duty[] = [
   everRecords('fleet.joined', { piece: 'fleet session', misleads: ['joins-at-once'], omitted: registered }),
-  everRecords('unit.asked', {
-    piece: 'fleet API',
-    misleads: ['acknowledged-kept'],
-    // it is recorded before the write, whatever becomes of the answer
-    omitted: (view) => written(view, 'object', 'was submitted', () => true),
-  }),
+  { piece: 'fleet API', what: 'unit.asked', misleads: ['acknowledged-kept'], omitted: submitted },
   everRecords('unit.placed', {
     piece: 'fleet engine',
     misleads: [],
@@ -38,13 +33,29 @@ export const OF_FLEET: readonly Duty[] = [
 
 const putsIn = (view: View): readonly Write[] => (hasFleet(view.topology) ? eventsOf(view, 'store.put') : [])
 
-function written(view: View, part: JobPart, words: string, isProof = wasNoticed): Omission | undefined {
+type IsProof = (witness: Write, unit: string) => boolean
+
+function written(
+  view: View,
+  part: JobPart,
+  words: string,
+  isProof: IsProof = (witness) => wasNoticed(view, witness),
+): Omission | undefined {
   for (const witness of putsIn(view)) {
     const subject = parseKey(witness.key)
-    if (subject?.kind === 'job' && subject.part === part && isProof(view, witness))
+    if (subject?.kind === 'job' && subject.part === part && isProof(witness, subject.name))
       return { witness, happened: `${subject.name} ${words}` }
   }
   return undefined
+}
+
+/** It is recorded before the write, whatever becomes of the answer. A step that writes to the registry itself records its own. */
+function submitted(view: View): Omission | undefined {
+  const asked = eventsOf(view, 'unit.asked')
+  if (asked.some(({ source }) => source !== 'conductor')) return undefined
+  const isUnasked: IsProof = (put, name) =>
+    !asked.some(({ unit, at }) => unit === name && at <= put.at + CLOCK_SLACK_MS)
+  return written(view, 'object', 'was submitted', isUnasked)
 }
 
 /** Machines join while they boot, when it is never calm: but no boot is good before its machine has joined. */

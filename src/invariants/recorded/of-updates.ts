@@ -13,18 +13,21 @@ import { type Duty, everRecords, type Omission, wasNoticed } from './omission.ts
 const piece = 'update engine'
 
 const OF_PROGRESS = ['updates-arrive', 'failures-honest', 'broken-off-resumed', 'offers-taken', 'checks-regularly']
-const OF_SLOTS = ['passive-slot-only', 'good-boot-kept', 'installed-boots-next']
-const OF_REBOOTS = ['reboots-with-reason', 'good-boot-kept', 'installed-boots-next']
+const OF_SLOTS = ['passive-slot-only', 'good-boot-kept', 'installed-boots-next', 'order-kept']
+const OF_REBOOTS = ['reboots-with-reason', 'reboots-happen', 'good-boot-kept', 'installed-boots-next']
 
 export const OF_UPDATES: readonly Duty[] = [
-  everRecords('update.checked', { piece, misleads: OF_PROGRESS, omitted: (view) => offered(view) ?? updated(view) }),
-  ...(['slot.writing', 'slot.written'] as const).map((kind) =>
-    everRecords(kind, { piece, misleads: OF_SLOTS, omitted: updated }),
-  ),
+  everRecords('update.checked', {
+    piece,
+    misleads: OF_PROGRESS,
+    omitted: (view) => offered(view) ?? updated(view) ?? checked(view),
+  }),
+  everRecords('slot.writing', { piece, misleads: OF_SLOTS, omitted: (view) => updated(view) ?? written(view) }),
+  everRecords('slot.written', { piece, misleads: OF_SLOTS, omitted: updated }),
   everRecords('update.installed', {
     piece,
     misleads: [...OF_PROGRESS, ...OF_REBOOTS, 'machines-known', 'grant-heard'],
-    omitted: (view) => installed(view) ?? updated(view),
+    omitted: (view) => installed(view) ?? updated(view) ?? awaitsReboot(view),
   }),
   { piece, what: 'update.failed or update.refused', misleads: OF_PROGRESS, omitted: failedInSilence },
   {
@@ -61,12 +64,36 @@ function offered(view: View): Omission | undefined {
 
 /** An update has gone all the way, whatever disturbed it. */
 function updated(view: View): Omission | undefined {
+  const ready = [...eventsOf(view, 'reboot.asked').filter(({ by }) => by), ...eventsOf(view, 'update.installed')]
   const witness = eventsOf(view, 'boot.slot').find(
-    ({ payload, machine, at }) =>
-      payload !== null &&
-      eventsOf(view, 'reboot.asked').some((asked) => asked.by && asked.machine === machine && asked.at < at),
+    ({ payload, machine, at }) => payload !== null && ready.some((each) => each.machine === machine && each.at < at),
   )
   return witness && { witness, happened: `${witness.machine} booted its update to ${witness.version}` }
+}
+
+function written(view: View): Omission | undefined {
+  const [witness] = eventsOf(view, 'slot.written')
+  return witness && { witness, happened: `${witness.machine} had written ${witness.version}` }
+}
+
+/** By its status, where it shows one. An engine that is started anew in the middle of a check has another status, too. */
+function checked(view: View): Omission | undefined {
+  const checking = new Map<string, number>()
+  for (const witness of eventsOf(view, 'update.status')) {
+    const { source, status, machine, at } = witness
+    const since = checking.get(source)
+    checking.delete(source)
+    if (status === 'UPDATE_STATUS_CHECKING_FOR_UPDATE') checking.set(source, at)
+    else if (since !== undefined && isCalm(view, since, at) && wasNoticed(view, witness))
+      return { witness, happened: `${machine} ended a check for updates` }
+  }
+  return undefined
+}
+
+/** By its status, too: one that reboots only when it is told to asks nobody. */
+function awaitsReboot(view: View): Omission | undefined {
+  const witness = eventsOf(view, 'update.status').find(({ status }) => status === 'UPDATE_STATUS_UPDATED_NEED_REBOOT')
+  return witness && { witness, happened: `${witness.machine} said that an update waits for its reboot` }
 }
 
 /** It has told the lock daemon so, or the server. */
