@@ -27,7 +27,7 @@ export const OF_UPDATES: readonly Duty[] = [
   everRecords('update.installed', {
     piece,
     misleads: [...OF_PROGRESS, ...OF_REBOOTS, 'machines-known', 'grant-heard'],
-    omitted: (view) => installed(view) ?? updated(view) ?? awaitsReboot(view),
+    omitted: (view) => installed(view) ?? updated(view) ?? saidToWait(view),
   }),
   { piece, what: 'update.failed or update.refused', misleads: OF_PROGRESS, omitted: failedInSilence },
   {
@@ -64,7 +64,7 @@ function offered(view: View): Omission | undefined {
 
 /** An update has gone all the way, whatever disturbed it. */
 function updated(view: View): Omission | undefined {
-  const ready = [...eventsOf(view, 'reboot.asked').filter(({ by }) => by), ...eventsOf(view, 'update.installed')]
+  const ready = [...eventsOf(view, 'reboot.asked').filter(({ by }) => by), ...waitsForReboot(view)]
   const witness = eventsOf(view, 'boot.slot').find(
     ({ payload, machine, at }) => payload !== null && ready.some((each) => each.machine === machine && each.at < at),
   )
@@ -90,9 +90,12 @@ function checked(view: View): Omission | undefined {
   return undefined
 }
 
-/** By its status, too: one that reboots only when it is told to asks nobody. */
-function awaitsReboot(view: View): Omission | undefined {
-  const witness = eventsOf(view, 'update.status').find(({ status }) => status === 'UPDATE_STATUS_UPDATED_NEED_REBOOT')
+/** A machine that reboots only when it is told to asks nobody: its status alone shows that an update waits. */
+const waitsForReboot = (view: View): readonly EventOf<'update.status'>[] =>
+  eventsOf(view, 'update.status').filter(({ status }) => status === 'UPDATE_STATUS_UPDATED_NEED_REBOOT')
+
+function saidToWait(view: View): Omission | undefined {
+  const [witness] = waitsForReboot(view)
   return witness && { witness, happened: `${witness.machine} said that an update waits for its reboot` }
 }
 
