@@ -64,10 +64,10 @@ function offered(view: View): Omission | undefined {
 
 /** An update has gone all the way, whatever disturbed it. */
 function updated(view: View): Omission | undefined {
+  const boots = eventsOf(view, 'boot.slot').filter(({ payload }) => payload !== null)
+  if (boots.length === 0) return undefined
   const ready = [...eventsOf(view, 'reboot.asked').filter(({ by }) => by), ...waitsForReboot(view)]
-  const witness = eventsOf(view, 'boot.slot').find(
-    ({ payload, machine, at }) => payload !== null && ready.some((each) => each.machine === machine && each.at < at),
-  )
+  const witness = boots.find(({ machine, at }) => ready.some((each) => each.machine === machine && each.at < at))
   return witness && { witness, happened: `${witness.machine} booted its update to ${witness.version}` }
 }
 
