@@ -37,7 +37,8 @@ export async function playedInContainers(): Promise<string> {
   return `## In containers
 
 The smallest schedule of each seeded bug, from seed 1, is played once on real etcd and containers. Of ${judged} that were judged,
-${those('shown').length} broke the same promise there. Written by \`npm run track-record -- --containers\`.
+${those('shown').length} broke the same promise there. A smallest schedule only just breaks its promise, so some do in one run and not in the next.
+Written by \`npm run track-record -- --containers\`.
 
 ${listed('not shown', 'Did not break it')}${listed('harness fault', 'Ended in a fault of the harness')}${listed('too long', `Not played, since they take more than ${LONGEST_MS / 1000} s`)}`
 }
