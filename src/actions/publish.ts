@@ -4,7 +4,7 @@ import fc from 'fast-check'
 import { z } from 'zod'
 import { hasUpdates } from '../machine/topology.ts'
 import { noUpdateServer } from '../steps/missing.ts'
-import { type Behaviour, BEHAVIOURS, buildRelease, UNTRUSTED, SOUND } from '../worlds/world.ts'
+import { type Behaviour, BEHAVIOURS, buildRelease, UNINSTALLABLE, UNTRUSTED, SOUND } from '../worlds/world.ts'
 import type { Action } from './action.ts'
 import { administered } from './operator.ts'
 import { channelSchema, drawnVersion, versionSchema } from './versions.ts'
@@ -88,7 +88,7 @@ const WORDS: Readonly<Record<Exclude<Behaviour, 'boots'>, string>> = {
 /** By what a machine says that a bad release has come to nothing. */
 export function endOf(behaviour: Behaviour): 'update.rolled-back' | 'update.failed' | 'update.refused' {
   if (SOUND.includes(behaviour)) return 'update.rolled-back'
-  return behaviour === 'missing' || behaviour === 'no-archive' ? 'update.failed' : 'update.refused'
+  return UNINSTALLABLE.includes(behaviour) ? 'update.failed' : 'update.refused'
 }
 
 /** Nearly all of these get as far as a boot. */

@@ -134,7 +134,7 @@ const publishedAsOneOf = (as: readonly Behaviour[], steps: Schedule['steps']): R
   new Set(as.flatMap((behaviour) => [...publishedOnly([behaviour], steps)]))
 
 /** The releases that were only ever published as one of these. */
-function publishedOnly(as: readonly Behaviour[], steps: Schedule['steps']): ReadonlySet<string> {
+export function publishedOnly(as: readonly Behaviour[], steps: Schedule['steps']): ReadonlySet<string> {
   const only = new Map<string, boolean>()
   for (const step of steps) {
     if (step.do !== 'publish') continue

@@ -2,11 +2,13 @@ import { describe, expect, test } from '@jest/globals'
 import type { Event, Fact } from '../history/event.ts'
 import { QUICK_UPDATES } from '../machine/tuning.ts'
 import { cluster } from '../schedule/arbitrary.ts'
+import type { Step } from '../schedule/schedule.ts'
 import { FRESH } from '../updates/rollout/catalogue.ts'
 import { encodeCatalogue } from '../updates/rollout/catalogue-codec.ts'
 import { done, release } from '../updates/rollout/decision-fixture.ts'
 import { publish } from '../updates/rollout/release.ts'
 import { CATALOGUE_KEY, instanceKey } from '../updates/server/keys.ts'
+import type { Behaviour } from '../worlds/world.ts'
 import { UpdateQuiescence } from './update-quiescence.ts'
 
 const bothOn = (channel: string) => ({ machines: cluster({ both: 2 }).machines.map((spec) => ({ ...spec, channel })) })
@@ -28,7 +30,7 @@ const checked = (fact: Partial<Extract<Fact, { kind: 'update.checked' }>> = {}):
 
 /** Whether m0 is at rest after these. */
 function atRest(...facts: readonly Fact[]): boolean {
-  const quiescence = new UpdateQuiescence({ topology, tuning: QUICK_UPDATES })
+  const quiescence = new UpdateQuiescence({ topology, tuning: QUICK_UPDATES, steps: [] })
   facts.forEach((fact, index) =>
     quiescence.see({ id: `x/${index + 1}`, at: index, source: 'x', seq: index + 1, ...fact } as Event),
   )
@@ -87,7 +89,7 @@ describe('a machine is at rest', () => {
   })
   test('once it has come to wait long before it tries a payload again that it refuses, and so is who waits for his turn', () => {
     const catalogue = done(publish(FRESH, 'alpha', release('1.1.0')))
-    const quiescence = new UpdateQuiescence({ topology: bothOn('alpha'), tuning: QUICK_UPDATES })
+    const quiescence = new UpdateQuiescence({ topology: bothOn('alpha'), tuning: QUICK_UPDATES, steps: [] })
     const see = (at: number, ...facts: readonly Fact[]) =>
       facts.forEach((fact) => quiescence.see({ id: `x/${at}`, at, source: 'x', seq: 1, ...fact } as Event))
     const tries = (machine: string, at: number) =>
@@ -124,6 +126,36 @@ describe('a machine is at rest', () => {
       checked({ machine: 'm1', track: 'alpha', result: 'update', version: '1.1.0' }),
     )
     expect([...quiescence.pending]).toEqual(['m1'])
+  })
+  describe('whose update fails again and again', () => {
+    const published = (behaviour: Behaviour): Step => ({
+      ...{ when: { at: 0 }, do: 'publish', version: '1.1.0', channel: 'alpha', behaviour },
+    })
+    /** Whether m0 is at rest after so many tries. */
+    function restsAfter(tries: number, steps: readonly Step[], apartMs = 5_000): boolean {
+      const quiescence = new UpdateQuiescence({ topology: bothOn('alpha'), tuning: QUICK_UPDATES, steps })
+      const see = (at: number, ...facts: readonly Fact[]) =>
+        facts.forEach((fact) => quiescence.see({ id: `x/${at}`, at, source: 'x', seq: 1, ...fact } as Event))
+      const given = checked({ track: 'alpha', result: 'update', version: '1.1.0' })
+      const failed: Fact = { kind: 'update.failed', machine: 'm0', version: '1.1.0', code: 5, why: 'no archive' }
+      see(0, {
+        kind: 'store.put',
+        key: CATALOGUE_KEY,
+        revision: 2,
+        value: encodeCatalogue(done(publish(FRESH, 'alpha', release('1.1.0')))),
+      })
+      for (let nth = 1; nth <= tries; nth++) see(nth * apartMs, begins, given, failed)
+      see(tries * apartMs + 700, begins, given)
+      return !quiescence.pending.has('m0')
+    }
+    test.each(['missing', 'no-archive'] as const)('after sixteen tries of a release published as %s', (behaviour) => {
+      expect([15, 16].map((tries) => restsAfter(tries, [published(behaviour)]))).toEqual([false, true])
+    })
+    test('not if it never waits long', () => expect(restsAfter(40, [published('missing')], 700)).toBe(false))
+    test('not if the release may be sound', () => {
+      expect(restsAfter(40, [published('boots')])).toBe(false)
+      expect(restsAfter(40, [published('missing'), published('boots')])).toBe(false)
+    })
   })
   test("not when somebody else's server says that there is nothing, and was told to offer something", () => {
     const catalogue = encodeCatalogue(done(publish(FRESH, 'alpha', release('2.0.0'))))
@@ -179,4 +211,6 @@ describe('a machine is at rest', () => {
 })
 
 test('machines without a channel never count', () =>
-  expect(new UpdateQuiescence({ topology: cluster({ both: 2 }), tuning: QUICK_UPDATES }).pending.size).toBe(0))
+  expect(new UpdateQuiescence({ topology: cluster({ both: 2 }), tuning: QUICK_UPDATES, steps: [] }).pending.size).toBe(
+    0,
+  ))

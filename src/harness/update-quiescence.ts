@@ -3,8 +3,10 @@
 
 import type { Event, EventOf, MachineId } from '../history/event.ts'
 import { catalogueIn } from '../invariants/updates/releases.ts'
-import type { Setting } from '../machine/setting.ts'
-import { Refusals } from './refusals.ts'
+import type { Schedule } from '../schedule/schedule.ts'
+import { UNINSTALLABLE } from '../worlds/world.ts'
+import { publishedOnly } from './expected.ts'
+import { VainTries } from './vain-tries.ts'
 import { ToldReleases } from './told-releases.ts'
 import { channelOf, type Group } from '../updates/rollout/catalogue.ts'
 import { decodeInstance, InstanceCorrupt } from '../updates/server/instance-codec.ts'
@@ -40,7 +42,7 @@ export class UpdateQuiescence {
   readonly #told = new ToldReleases()
   /** The versions that some machine was given. */
   readonly #given = new Set<string | undefined>()
-  readonly #refusals: Refusals
+  readonly #tries: VainTries
   /** Machines that are given a release that they will never have. */
   readonly #inVain = new Set<MachineId>()
   /** The version that each track is given, to whoever has his turn. */
@@ -53,8 +55,8 @@ export class UpdateQuiescence {
   #patientTracks: ReadonlySet<string> = new Set()
   readonly #trialMs: number
 
-  constructor({ topology: { machines }, tuning }: Pick<Setting, 'topology' | 'tuning'>) {
-    this.#refusals = new Refusals(tuning.updates?.payloadBackoffMs ?? 0)
+  constructor({ topology: { machines }, tuning, steps }: Pick<Schedule, 'topology' | 'tuning' | 'steps'>) {
+    this.#tries = new VainTries(tuning.updates?.payloadBackoffMs ?? 0, publishedOnly(UNINSTALLABLE, steps))
     this.#machines = new Set(machines.flatMap(({ id, channel }) => (channel === undefined ? [] : [id])))
     for (const id of this.#machines) this.pending.add(id)
     this.#stayUp = new Set(machines.flatMap(({ id, strategy }) => (strategy === 'off' ? [id] : [])))
@@ -98,10 +100,11 @@ export class UpdateQuiescence {
         }
         break
       case 'update.refused':
-        this.#refusals.add(event)
+      case 'update.failed':
+        this.#tries.add(event)
         break
       case 'phase':
-        this.#refusals.forget()
+        this.#tries.forget()
         for (const machine of this.#inVain) this.#dirty(machine)
         this.#inVain.clear()
         break
@@ -190,11 +193,11 @@ export class UpdateQuiescence {
     )
   }
 
-  /** Its track is given a release that is refused, and the machine has refused it, too, or has to wait for its turn. */
+  /** Its track is given a release that nobody can have, and the machine has tried it, too, or has to wait for its turn. */
   #isHopeless({ machine, track, result, version }: EventOf<'update.checked'>): boolean {
     const due = this.#offered.get(track)
-    if (due === undefined || !this.#refusals.isHopeless(due)) return false
-    return result === 'denied' || (version === due && this.#refusals.hasRefused(machine, due))
+    if (due === undefined || !this.#tries.isHopeless(due)) return false
+    return result === 'denied' || (version === due && this.#tries.hasTried(machine, due))
   }
 
   #doneOf(machine: MachineId): Set<string> {

@@ -37,6 +37,8 @@ export const SOUND: readonly Behaviour[] = BEHAVIOURS.slice(0, 5)
 export const ILL: readonly Behaviour[] = ['never-boots', 'unhealthy', 'hangs']
 /** With these, nothing shows that the payload comes from whoever is trusted to build releases. */
 export const UNTRUSTED: readonly Behaviour[] = ['bad-signature', 'unsigned']
+/** With these, there is nothing to install. */
+export const UNINSTALLABLE: readonly Behaviour[] = ['missing', 'no-archive']
 export type Behaviour = (typeof BEHAVIOURS)[number]
 
 /** What is declared of a payload to whoever publishes it: bytes, and base64 of 32 bytes and of the signature over them. */
