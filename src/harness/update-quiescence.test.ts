@@ -185,6 +185,8 @@ describe('a machine is at rest', () => {
     const recalled: Fact = { kind: 'store.put', key: instanceKey('stable', 'm0'), value, revision: 3 }
     expect(atRest(begins, recalled, checked())).toBe(false)
     expect(atRest(begins, recalled, checked(), begins, checked())).toBe(true)
+    // a later check stores its time, and ends no grant
+    expect(atRest(begins, recalled, checked(), begins, recalled, checked())).toBe(true)
   })
   test('nor when it has just been found to run an earlier grant, which is not what is offered now', () => {
     const instance = {

@@ -152,8 +152,8 @@ export class UpdateQuiescence {
       const wasComplete = this.#complete.delete(key)
       if (status !== COMPLETE) return
       this.#complete.add(key)
-      const isOvertaken = !wasComplete && this.#offered.get(track) !== version
-      if (lastUpdateVersion !== version || isOvertaken) this.#ended.add(machine)
+      if (wasComplete) return // a later check has stored its time
+      if (lastUpdateVersion !== version || this.#offered.get(track) !== version) this.#ended.add(machine)
     } catch (error) {
       if (!(error instanceof InstanceCorrupt)) throw error // an operator's own edit says nothing
     }
