@@ -97,6 +97,7 @@ function* playOrders(storm: Storm, orders: Orders): Program<readonly Task<void>[
     if (ordered === undefined) return steps
     const { step, forwarded } = ordered
     orders.begun(step, (yield* now()) - began)
+    storm.quiescence.ordered(step)
     storm.activated()
     const number = steps.length + 1
     const instead = forwarded && orders.run(forwarded)

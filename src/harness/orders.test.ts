@@ -1,8 +1,8 @@
-import { expect, test } from '@jest/globals'
+import { describe, expect, test } from '@jest/globals'
 import type { Event } from '../history/event.ts'
 import { reference } from '../machine/reference.ts'
 import { TOPOLOGIES } from '../machine/topologies.ts'
-import { LEISURELY } from '../machine/tuning.ts'
+import { LEISURELY, QUICK_FLEET, QUICK_UPDATES } from '../machine/tuning.ts'
 import type { Schedule, Step } from '../schedule/schedule.ts'
 import { simWorld } from '../worlds/sim/sim-world.ts'
 import { Orders } from './orders.ts'
@@ -16,10 +16,10 @@ const CLUSTER: Schedule = {
 const step = (operation: object): Step => ({ when: { at: 0 }, ...operation }) as Step
 
 /** A trial in which `react` orders what it wants when it sees something. */
-async function byHand(react: (event: Event, orders: Orders) => void) {
+async function byHand(react: (event: Event, orders: Orders) => void, cluster = CLUSTER) {
   const orders = new Orders()
   const onEvent = (event: Event): void => react(event, orders)
-  return runTrial(simWorld, CLUSTER, reference, { orders, onEvent })
+  return runTrial(simWorld, cluster, reference, { orders, onEvent })
 }
 
 test('a trial by hand plays what is ordered when it is ordered, and ends when nothing more is', async () => {
@@ -112,4 +112,37 @@ test('what is ordered after the end is not played', async () => {
     if (event.kind === 'phase' && event.phase === 'heal') orders.add(step({ do: 'ask-reboot', machine: 'm1' }))
   })
   expect(schedule.steps).toEqual([])
+})
+
+describe('a trial by hand comes to rest as the same steps do in a schedule', () => {
+  /** One step, and Ctrl-C as soon as it is answered; then what that amounted to, played again. */
+  async function byHandAndAgain(operation: object, cluster = CLUSTER) {
+    const first = await byHand((event, orders) => {
+      if (event.kind === 'phase' && event.phase === 'storm') orders.add(step(operation))
+      if (event.kind === 'operator.answered') orders.close()
+    }, cluster)
+    return [first, await runTrial(simWorld, first.schedule, reference)]
+  }
+
+  test('not before a program has ended that is known to end', async () => {
+    const file = '[Service]\nExecStart=/usr/bin/app --exit 1 --after-ms 30000\n'
+    const runs = await byHandAndAgain({ do: 'start-unit', machine: 'm0', unit: 'a.service', file })
+    const ends = runs.map(({ recording }) => recording.events.filter(({ kind }) => kind === 'unit.down').length)
+    expect(ends).toEqual([1, 1])
+    expect(runs[0]?.judgement.verdict).toBe(runs[1]?.judgement.verdict)
+  })
+
+  test('on a release that cannot be installed', async () => {
+    const machines = CLUSTER.topology.machines.slice(0, 3).map((machine) => ({ ...machine, channel: 'alpha' }))
+    const cluster = {
+      ...CLUSTER,
+      topology: { machines },
+      tuning: { ...QUICK_UPDATES, fleet: QUICK_FLEET, settleMs: 600_000 },
+    }
+    const runs = await byHandAndAgain(
+      { do: 'publish', version: '1.1.0', channel: 'alpha', behaviour: 'missing' },
+      cluster,
+    )
+    expect(runs.map(({ recording }) => recording.events.some(({ kind }) => kind === 'quiet'))).toEqual([true, true])
+  })
 })

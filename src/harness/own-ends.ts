@@ -6,7 +6,7 @@ import { kindOfUnit } from '../fleet/unit-file/names.ts'
 import type { Event, EventOf } from '../history/event.ts'
 import { behaviourOf } from '../machine/app.ts'
 import { type AppSpecs, namesOfImage, specOf } from '../machine/app-spec.ts'
-import type { Schedule } from '../schedule/schedule.ts'
+import type { Schedule, Step } from '../schedule/schedule.ts'
 import { broughtFile } from './expected.ts'
 
 /** A unit's main process, or a container that it has detached. */
@@ -25,9 +25,12 @@ export class OwnEnds {
 
   constructor({ steps, apps = {} }: Pick<Schedule, 'steps' | 'apps'>) {
     this.#apps = apps
-    for (const step of steps) {
-      if ('file' in step && step.file !== undefined) this.#runsMs.set(step.unit, runsMs(step.unit, step.file, apps))
-    }
+    for (const step of steps) this.add(step)
+  }
+
+  add(step: Step): void {
+    if (!('file' in step) || step.file === undefined) return
+    this.#runsMs.set(step.unit, runsMs(step.unit, step.file, this.#apps))
   }
 
   see(event: Event): void {

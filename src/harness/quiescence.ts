@@ -101,6 +101,12 @@ export class Quiescence {
     }
   }
 
+  /** The schedule has grown by this step: a trial by hand begins with none. */
+  ordered(step: Step): void {
+    this.#updates.plan(this.#schedule.steps)
+    this.#ends.add(step)
+  }
+
   /** The schedule's setting, with each machine in the reboot group that its own configuration says: operators know that. */
   get setting(): Setting {
     if (this.#groups.size === 0) return this.#schedule

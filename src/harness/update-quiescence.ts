@@ -4,8 +4,6 @@
 import type { Event, EventOf, MachineId } from '../history/event.ts'
 import { catalogueIn } from '../invariants/updates/releases.ts'
 import type { Schedule } from '../schedule/schedule.ts'
-import { UNINSTALLABLE } from '../worlds/world.ts'
-import { publishedOnly } from './expected.ts'
 import { VainTries } from './vain-tries.ts'
 import { ToldReleases } from './told-releases.ts'
 import { channelOf, type Group } from '../updates/rollout/catalogue.ts'
@@ -56,11 +54,17 @@ export class UpdateQuiescence {
   readonly #trialMs: number
 
   constructor({ topology: { machines }, tuning, steps }: Pick<Schedule, 'topology' | 'tuning' | 'steps'>) {
-    this.#tries = new VainTries(tuning.updates?.payloadBackoffMs ?? 0, publishedOnly(UNINSTALLABLE, steps))
+    this.#tries = new VainTries(tuning.updates?.payloadBackoffMs ?? 0)
+    this.plan(steps)
     this.#machines = new Set(machines.flatMap(({ id, channel }) => (channel === undefined ? [] : [id])))
     for (const id of this.#machines) this.pending.add(id)
     this.#stayUp = new Set(machines.flatMap(({ id, strategy }) => (strategy === 'off' ? [id] : [])))
     this.#trialMs = tuning.stormMs + tuning.settleMs
+  }
+
+  /** @param steps all that are known of the trial */
+  plan(steps: Schedule['steps']): void {
+    this.#tries.plan(steps)
   }
 
   see(event: Event): void {

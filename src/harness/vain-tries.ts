@@ -2,6 +2,9 @@
 // of them waits long, the cluster is as much at rest as it will ever be.
 
 import type { EventOf, MachineId } from '../history/event.ts'
+import type { Schedule } from '../schedule/schedule.ts'
+import { UNINSTALLABLE } from '../worlds/world.ts'
+import { publishedOnly } from './expected.ts'
 
 type Try = EventOf<'update.refused' | 'update.failed'>
 
@@ -13,15 +16,19 @@ const FAILURES = 16
 
 export class VainTries {
   readonly #longMs: number
-  readonly #uninstallable: ReadonlySet<string>
+  /** The versions whose updates have to fail; one of any other may go well the next time. */
+  #uninstallable: ReadonlySet<string> = new Set()
   /** The last of each machine, and how many it has made of that version in a row. */
   readonly #last = new Map<MachineId, { readonly event: Try; readonly inARow: number }>()
   readonly #hopeless = new Set<string>()
 
-  /** @param uninstallable the versions whose updates have to fail; one of any other may go well the next time */
-  constructor(payloadBackoffMs: number, uninstallable: ReadonlySet<string>) {
+  constructor(payloadBackoffMs: number) {
     this.#longMs = LONG * payloadBackoffMs
-    this.#uninstallable = uninstallable
+  }
+
+  /** @param steps all that are known of the trial */
+  plan(steps: Schedule['steps']): void {
+    this.#uninstallable = publishedOnly(UNINSTALLABLE, steps)
   }
 
   add(event: Try): void {

@@ -34,4 +34,4 @@ const at = (url: string): string => (url.endsWith(`127.0.0.1:${UP_PORT}`) ? '' :
 /** Nothing is printed while a machine waits for what does not come. */
 export const settling = (settleMs: number): string =>
   `the verdict waits until the cluster is at rest, for at most ${spell(settleMs)}: a machine that waits for the lock ` +
-  'or its window may take all of that (Ctrl-C again: out at once, without a verdict)'
+  'or its window may take all of that, and a program that is known to end is waited for (Ctrl-C again: out at once, without a verdict)'
