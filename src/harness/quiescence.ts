@@ -103,7 +103,6 @@ export class Quiescence {
 
   /** The schedule has grown by this step: a trial by hand begins with none. */
   ordered(step: Step): void {
-    this.#updates.plan(this.#schedule.steps)
     this.#ends.add(step)
   }
 

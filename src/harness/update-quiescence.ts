@@ -54,17 +54,11 @@ export class UpdateQuiescence {
   readonly #trialMs: number
 
   constructor({ topology: { machines }, tuning, steps }: Pick<Schedule, 'topology' | 'tuning' | 'steps'>) {
-    this.#tries = new VainTries(tuning.updates?.payloadBackoffMs ?? 0)
-    this.plan(steps)
+    this.#tries = new VainTries(tuning.updates?.payloadBackoffMs ?? 0, steps)
     this.#machines = new Set(machines.flatMap(({ id, channel }) => (channel === undefined ? [] : [id])))
     for (const id of this.#machines) this.pending.add(id)
     this.#stayUp = new Set(machines.flatMap(({ id, strategy }) => (strategy === 'off' ? [id] : [])))
     this.#trialMs = tuning.stormMs + tuning.settleMs
-  }
-
-  /** @param steps all that are known of the trial */
-  plan(steps: Schedule['steps']): void {
-    this.#tries.plan(steps)
   }
 
   see(event: Event): void {

@@ -16,24 +16,21 @@ const FAILURES = 16
 
 export class VainTries {
   readonly #longMs: number
-  /** The versions whose updates have to fail; one of any other may go well the next time. */
-  #uninstallable: ReadonlySet<string> = new Set()
+  readonly #steps: Schedule['steps']
   /** The last of each machine, and how many it has made of that version in a row. */
   readonly #last = new Map<MachineId, { readonly event: Try; readonly inARow: number }>()
   readonly #hopeless = new Set<string>()
 
-  constructor(payloadBackoffMs: number) {
+  /** @param steps those of a trial by hand grow while it goes on */
+  constructor(payloadBackoffMs: number, steps: Schedule['steps']) {
     this.#longMs = LONG * payloadBackoffMs
-  }
-
-  /** @param steps all that are known of the trial */
-  plan(steps: Schedule['steps']): void {
-    this.#uninstallable = publishedOnly(UNINSTALLABLE, steps)
+    this.#steps = steps
   }
 
   add(event: Try): void {
     const { kind, machine, version, at } = event
-    if (kind === 'update.failed' && !this.#uninstallable.has(version)) return
+    // an update to any other release may go well the next time
+    if (kind === 'update.failed' && !publishedOnly(UNINSTALLABLE, this.#steps).has(version)) return
     const last = this.#last.get(machine)
     const before = last?.event.version === version ? last : undefined
     const inARow = 1 + (before?.inARow ?? 0)
