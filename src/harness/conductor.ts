@@ -149,8 +149,8 @@ function* comeToRest(quiescence: Quiescence, { callTimeoutMs, settleMs }: Tuning
   const rest = (): Program<void> => stays(() => quiescence.quiet, callTimeoutMs)
   do yield* rest()
   while ((yield* now()) < quiescence.judgeableAt)
-  if (quiescence.expectsEndBy(endsBy)) {
-    while (quiescence.expectsEndBy(endsBy) && (yield* now()) < endsBy) yield* sleep(callTimeoutMs)
+  if ((yield* now()) < quiescence.endsSeenAt(endsBy)) {
+    while ((yield* now()) < Math.min(quiescence.endsSeenAt(endsBy), endsBy)) yield* sleep(callTimeoutMs)
     yield* rest()
   }
   for (let tries = 0; tries < MOST_TRIES; tries++) {

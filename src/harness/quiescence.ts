@@ -148,9 +148,9 @@ export class Quiescence {
     return this.#stops.lastDueAt
   }
 
-  /** Whether a unit's program is to end by itself by then, as none of that unit has done yet. */
-  expectsEndBy(at: number): boolean {
-    return this.#ends.isAnyDueBy(at)
+  /** Before this time it cannot be told whether the programs go on that may end by themselves by then. */
+  endsSeenAt(by: number): number {
+    return this.#ends.awaitedUntil(by)
   }
 
   /** Before this time it cannot be told whether the units that were started again have come back. */
