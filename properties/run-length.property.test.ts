@@ -62,6 +62,9 @@ describe.each([
   'ExecStart=/bin/sh -c "cd /opt&&/opt/shop; exit 1"',
   'Environment=SHOP=/opt/shop\nExecStart=/bin/sh -c "sleep 3 && exec $SHOP"',
   'Environment=TAG=2 IMAGE=example/shop\nExecStart=/usr/bin/docker run --rm ${IMAGE}:${TAG}',
+  'ExecStart=/bin/sh -c "IMAGE=example/shop; exec docker run --rm $IMAGE"',
+  'ExecStart=/bin/sh -c "exec docker run --rm $${IMAGE:-example/shop}"',
+  'ExecStart=/bin/sh -c "/opt/shop & wait $!"',
   'ExecStart=/usr/bin/docker run --rm busybox sh -c "sleep 8; exit 1"',
   'ExecStartPre=-/usr/bin/docker rm -f shop\nExecStartPre=/usr/bin/docker create --name shop -p 80:80 example/shop\n' +
     'ExecStart=/usr/bin/docker start -a shop',

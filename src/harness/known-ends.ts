@@ -36,13 +36,15 @@ const MAKES_CONTAINER = /\bdocker (?:container )?(?:create|run) /
 
 const VARIABLE = /\$+\{?(\w+)\}?/g
 const END_OF_COMMAND = /[;&|()\n]|\d?[<>]/
+/** What is assigned to a variable is a word of its own, and so is its default. */
+const END_OF_WORD = /[\s"'\\={}]+|:-/
 
 const scriptOf = (argv: Words, environment: Service['environment']): readonly Words[] =>
   argv
     .join(' ')
     .replace(VARIABLE, (written, name: string) => (Object.hasOwn(environment, name) && environment[name]) || written)
     .split(END_OF_COMMAND)
-    .map((command) => command.split(/[\s"'\\]+/).filter((word) => word !== ''))
+    .map((command) => command.split(END_OF_WORD).filter((word) => word !== ''))
 
 /** After any one of the commands that take a known time, or after all of them. */
 function scriptEndsMs(unit: string, script: readonly Words[], apps: AppSpecs): readonly number[] {
