@@ -139,9 +139,9 @@ describe('what a failed unit has said', () => {
   })
 
   test("or systemd's where it has said nothing, and not without end", () => {
-    expect(tellingWords([entry('systemd', 'Started a.'), entry('systemd', 'Main process exited.')], 0)).toBe(
-      'Started a.\nMain process exited.',
-    )
+    const lines = ['Starting a...', 'Started a.', 'Main process exited.', "a: Failed with result 'exit-code'."]
+    const entries = lines.map((line) => entry('systemd', line))
+    expect(tellingWords(entries, 0)).toBe('Main process exited.')
     expect(tellingWords(Array(9).fill(entry('a', 'x'.repeat(500))), 0).length).toBeLessThan(1_000)
     expect(tellingWords([], 0)).toBe('')
   })
