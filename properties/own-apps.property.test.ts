@@ -1,6 +1,6 @@
 // What a run says of the apps that people bring, on the cluster of their file.
 
-import { expect, test } from '@jest/globals'
+import { describe, expect, test } from '@jest/globals'
 import { runTrialNow } from '../src/harness/trial.ts'
 import { reference } from '../src/machine/reference.ts'
 import { unitLives } from '../src/reporting/unit-lives.ts'
@@ -230,3 +230,35 @@ test('a container does not run while its image is pulled', () => {
     'worker.service: 1 of 1 ran all the time from 01:20.298 on',
   )
 })
+
+describe.each([
+  '/bin/sh -c "docker pull worker && exec docker run --rm worker"',
+  '/bin/sh -c "docker pull worker; docker rm -f work; docker run --name work worker"',
+  '/bin/sh -c "docker create --name work worker && docker start -a work"',
+  '/bin/sh -c "docker run -d --name work worker && docker wait work"',
+  '/usr/bin/docker run -d worker\nRemainAfterExit=yes',
+])('%j is on the way to its container while the image is pulled', (command) => {
+  const pulledIn = (pullMs: number) => tried([start('worker.service', command)], { apps: { worker: { pullMs } } })
+
+  test('which a run waits for', () => {
+    const { judgement, recording } = pulledIn(120_000)
+    expect(judgement.verdict).toBe('holds')
+    expect(recording.events.map(({ kind }) => kind)).toContain('unit.container-up')
+  })
+
+  test('and has not run if that never ends', () => expect(pulledIn(36_000_000).judgement.verdict).toBe('undecided'))
+})
+
+test('a script that does nothing but pull runs meanwhile', () => {
+  const fetcher = start('fetcher.service', '/bin/sh -c "while true; do docker pull worker; sleep 600; done"')
+  expect(tried([fetcher], { apps: { worker: { pullMs: 36_000_000 } } }).judgement.verdict).toBe('holds')
+})
+
+test.each(['docker pull next', 'docker run --rm next true'])(
+  'a container goes on answering while its script does %j, and after that',
+  (command) => {
+    const web = start('web.service', `/bin/sh -c "docker run --rm -p 80:80 web & sleep 100; ${command}; wait"`)
+    const kinds = tried([web, { when: { at: 300_000 }, do: 'wait' }]).recording.events.map(({ kind }) => kind)
+    expect(kinds.filter((kind) => kind === 'unit.answers' || kind === 'unit.silent')).toEqual(['unit.answers'])
+  },
+)

@@ -6,6 +6,7 @@ import type { UnitName } from '../../fleet/unit.ts'
 import type { Port, Reply } from '../../runtime/host.ts'
 import { fail, ok } from '../../runtime/operation.ts'
 import { RandomStream } from '../../runtime/random.ts'
+import { namesAStart } from '../before-a-start.ts'
 import { type ContainerObserver, Engine } from './engine/engine.ts'
 import { Images } from './engine/images.ts'
 import type { Clock } from './power-timers.ts'
@@ -149,6 +150,7 @@ export class SimProcesses {
     const heard = { notifies: false }
     const notifies = (): void => void (heard.notifies = true)
     const [path = ''] = argv
+    const isDaemon = role === 'main' && oneshot !== true
     const program = isPath(path)
       ? this.#launch(
           {
@@ -159,7 +161,8 @@ export class SimProcesses {
             unit,
             startsBy,
             isMain: role === 'main',
-            isDaemon: role === 'main' && oneshot !== true,
+            isDaemon,
+            leadsToContainer: isDaemon && namesAStart(argv.join(' ')),
           },
           new MachinePlace(this.#ports, unit),
           { ended: (exit) => this.#ended(process, exit), answers: (how) => this.#answers(process, how) },

@@ -4,6 +4,7 @@
 // Source: what `docker` 20.10 does.
 
 import type { Exit } from '../../../fleet/manager/processes.ts'
+import { BEFORE_A_START } from '../../before-a-start.ts'
 import { FlagRefused, FlagsInvalid } from '../../docker-flags.ts'
 import { exited, type Order, type Place, type Running, type Watcher } from '../programs/running.ts'
 import { isPrinted, isVariable, nameIn } from '../programs/unknown.ts'
@@ -61,6 +62,7 @@ export class DockerClient implements Running {
   begin(): void {
     const [name, ...own] = commandOf(this.order.argv)
     const command = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined
+    if (this.order.leadsToContainer && UP_TO_A_START.has(name)) this.prepare()
     try {
       if (name === '') this.end(0) // prints its usage
       else if (command) command(this, own, name)
@@ -126,6 +128,8 @@ export class DockerClient implements Running {
     this.#watcher.ended(exit)
   }
 }
+
+const UP_TO_A_START = BEFORE_A_START.union(new Set(['run', 'start']))
 
 const WITH_VALUE = /^(?:-H|--host|-l|--log-level|--config|-c|--context|--tlscacert|--tlscert|--tlskey)$/
 

@@ -38,6 +38,8 @@ export interface Order {
   readonly isDaemon: boolean
   /** It is its unit's `ExecStart=`, or a part of that. */
   readonly isMain?: boolean
+  /** It is a part of a daemon that is to start a container. */
+  readonly leadsToContainer?: boolean
   /** How it is to say that it has started: see Command. */
   readonly startsBy?: string | undefined
   /** Of its container, if it has one; without arguments what runs is the image's own program. */

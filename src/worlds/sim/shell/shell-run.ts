@@ -1,7 +1,7 @@
 // A shell that runs a script, as a process: `sh -c "…"`, as unit files have it. The commands run in the place of the shell, and are
 // signalled with it, as all that belongs to a unit is.
 
-import type { Exit } from '../../../fleet/manager/processes.ts'
+import type { Answering, Exit } from '../../../fleet/manager/processes.ts'
 import type { Clock } from '../power-timers.ts'
 import { codeOf, exited, type Order, type Output, type Place, type Running, type Watcher } from '../programs/running.ts'
 import { type Done, Flow, type Result } from './flow.ts'
@@ -33,6 +33,8 @@ export class ShellRun implements Running {
   readonly #scope: Scope
   readonly #process: ShellProcess
   readonly #children = new Set<Running>()
+  /** The commands that have a way to answer. */
+  readonly #answering = new Map<Watcher, Answering>()
   /** Signals whose traps are yet to be run. */
   readonly #caught = new Set<string>()
   /** The program that has replaced the shell. */
@@ -126,20 +128,17 @@ export class ShellRun implements Running {
   #launch({ argv, environment, job, manner }: Launch, done: Done): void {
     const order: Order = { ...this.#order, argv, environment, isDaemon: manner !== 'step' && this.#order.isDaemon }
     const replaces = manner === 'last' && this.#scope.traps.size === 0
-    let answered = false
     let printed: string | undefined
     const watcher: Watcher = {
-      answers: (how) => {
-        answered = true
-        this.#watcher.answers(how)
-      },
+      answers: (how) => this.#answers(watcher, how),
       prints: (line) => (printed = line),
       ended: (exit) => {
         for (const running of [this.#children, job?.programs]) if (child) running?.delete(child)
         if (this.#state === 'over') return
-        if (answered) this.#watcher.answers(null)
         if (job?.isKilled) job.ended(exit)
         else done({ exit, printed })
+        // only now: between two commands that are silent there is no moment in which it would pass for being up
+        if (this.#answering.has(watcher)) this.#answers(watcher, null)
       },
     }
     const child = this.#parts.launch(order, replaces ? this.#place : besideInit(this.#place), watcher)
@@ -147,6 +146,15 @@ export class ShellRun implements Running {
     for (const running of [this.#children, job?.programs]) running?.add(child)
     if (replaces) this.#successor = child
     child.begin()
+  }
+
+  /** It answers while any of its commands does, whatever the others are doing. */
+  #answers(command: Watcher, how: Answering): void {
+    if (this.#state === 'over') return
+    if (how === null) this.#answering.delete(command)
+    else this.#answering.set(command, how)
+    const all = [...this.#answering.values()]
+    this.#watcher.answers(all.find((each) => each !== 'silent') ?? all[0] ?? null)
   }
 
   /** Of a shell that a signal ends, only bash runs the trap. */

@@ -1,15 +1,10 @@
-// Tells a unit whose script is still on the way to its container, as in `docker pull … && exec docker run …`, from one that runs and
-// has nothing to answer with.
+// Whether a unit's script is still on the way to its container, by the processes that it runs.
 
 import { readFileSync, statSync } from 'node:fs'
 import { basename, join } from 'node:path'
+import { BEFORE_A_START, namesAStart } from '../../../before-a-start.ts'
 import { type CommandLine, isEngineClient } from './container-of.ts'
 
-/** Commands that end by themselves, and come before a start. */
-const BEFORE: ReadonlySet<string> = new Set([
-  ...['login', 'pull', 'build', 'load', 'import', 'tag', 'create'],
-  ...['stop', 'kill', 'rm', 'rmi', 'down', 'prune'],
-])
 /** Commands that may go on for ever. Their arguments can be any word. */
 const LASTING: ReadonlySet<string> = new Set([
   'run',
@@ -23,18 +18,15 @@ const LASTING: ReadonlySet<string> = new Set([
   'stats',
 ])
 
-const STARTS = /\s(?:run|start|up)(?:\s|$)/
 const SHELL = /^(?:ba|da|a|z|k)?sh$/
 
-/**
- * A job that only pulls or clears up is not on the way to anything.
- * @param scripts what the unit's shells go through; asked for only where it matters
- */
+/** @param scripts what the unit's shells go through; asked for only where it matters */
 export const isPreparing = (commands: readonly CommandLine[], scripts: () => readonly string[]): boolean =>
-  commands.some(comesBefore) && scripts().some((script) => STARTS.test(script))
+  commands.some(comesBefore) && scripts().some(namesAStart)
 
 const comesBefore = (command: CommandLine): boolean =>
-  isEngineClient(command) && BEFORE.has(command.find((word) => BEFORE.has(word) || LASTING.has(word)) ?? '')
+  isEngineClient(command) &&
+  BEFORE_A_START.has(command.find((word) => BEFORE_A_START.has(word) || LASTING.has(word)) ?? '')
 
 /** Empty: the process is no shell. */
 export function scriptOf(pid: number, [program = '', ...args]: CommandLine): string {
