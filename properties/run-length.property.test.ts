@@ -75,6 +75,11 @@ describe.each([
 
   test.each<[string, string, readonly Step[]]>([
     ['where nothing else happens', service, []],
+    [
+      'where it has ended before, and was started again',
+      service,
+      [{ when: { at: 15_000 }, do: 'stop-unit', ...about }, start(17_000)],
+    ],
     ['where it was stopped before its end, and started again', ...again(service, 'stop-unit')],
     [
       'where it replaces a unit that has ended',
@@ -107,6 +112,15 @@ describe.each(['ExecStart=/opt/other\nWatchdogSec=1', 'ExecStart=/bin/sh -c "sle
       expect(played(service, {}, [LONG_WAIT])).toEqual(played('ExecStart=/opt/other', {}, [LONG_WAIT])))
   },
 )
+
+test('the time in which its image was pulled is not taken for the life of a container that was stopped', () => {
+  const apps = { 'example/shop': { ...CRASHES, pullMs: 7_000 } }
+  const again: Step[] = [{ when: { at: 10_000 }, do: 'stop-unit', ...about }, start(11_000)]
+  expect(played('ExecStart=/usr/bin/docker run --rm example/shop', apps, again)).toMatchObject({
+    verdict: 'undecided',
+    ends: 2,
+  })
+})
 
 test('the pauses of an endless loop are no end', () =>
   expect(played('ExecStart=/bin/sh -c "while true; do echo hello; sleep 5; done"')).toEqual(

@@ -149,8 +149,9 @@ function* comeToRest(quiescence: Quiescence, { callTimeoutMs, settleMs }: Tuning
   const rest = (): Program<void> => stays(() => quiescence.quiet, callTimeoutMs)
   do yield* rest()
   while ((yield* now()) < quiescence.judgeableAt)
-  if ((yield* now()) < quiescence.endsSeenAt(endsBy)) {
-    while ((yield* now()) < Math.min(quiescence.endsSeenAt(endsBy), endsBy)) yield* sleep(callTimeoutMs)
+  const awaitedUntil = quiescence.endsAwaited(endsBy)
+  if ((yield* now()) < awaitedUntil()) {
+    while ((yield* now()) < Math.min(awaitedUntil(), endsBy)) yield* sleep(callTimeoutMs)
     yield* rest()
   }
   for (let tries = 0; tries < MOST_TRIES; tries++) {

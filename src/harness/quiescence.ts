@@ -148,9 +148,9 @@ export class Quiescence {
     return this.#stops.lastDueAt
   }
 
-  /** Before this time it cannot be told whether the programs go on that may end by themselves by then. */
-  endsSeenAt(by: number): number {
-    return this.#ends.awaitedUntil(by)
+  /** Of the programs that run now and may end by themselves by then: before which time it cannot be told that the rest go on. */
+  endsAwaited(by: number): () => number {
+    return this.#ends.awaited(by)
   }
 
   /** Before this time it cannot be told whether the units that were started again have come back. */
