@@ -133,6 +133,11 @@ test('one that is started again and again is waited for a few times, and not unt
   expect(seconds).toBeLessThan(12)
 })
 
+test.each(['/usr/bin/app', '/usr/bin/docker run --rm worker'])(
+  '%s, which its watchdog ends again and again, has not run, whether it goes at that signal or has to be killed',
+  (command) => expect(played(`ExecStart=${command}\nWatchdogSec=3\nRestart=always`).verdict).toBe('undecided'),
+)
+
 test('an end that is far off does not make the run longer, and a step that waits for it does', () => {
   const late = 'ExecStart=/usr/bin/app --exit 1 --after-ms 40000'
   expect(played(late)).toEqual(played('ExecStart=/usr/bin/app'))

@@ -3,7 +3,7 @@
 
 import type { Event, EventOf } from '../history/event.ts'
 import { isOwnEnd, processOf } from '../invariants/fleet/copies.ts'
-import { START_MS } from '../invariants/fleet/has-run.ts'
+import { isEndedByWatchdog, START_MS } from '../invariants/fleet/has-run.ts'
 import { answersWithinMs } from '../invariants/fleet/left-down.ts'
 import type { Tuning } from '../machine/tuning.ts'
 import type { Schedule } from '../schedule/schedule.ts'
@@ -33,6 +33,7 @@ export class LaterStarts {
     } else if (event.kind === 'unit.up') {
       if (!this.#needNotRun.has(event.unit)) this.#running.set(processOf(event), { up: event, answers: false })
     } else if (event.kind === 'unit.answers' || event.kind === 'unit.down') this.#seeOfCopy(event)
+    else if (event.kind === 'unit.state' && isEndedByWatchdog(event)) this.#seeWatchdog(event)
   }
 
   /** When all that runs has had so long; 0: nothing was started again. */
@@ -50,14 +51,24 @@ export class LaterStarts {
     const copy = this.#running.get(processOf(event))
     if (copy === undefined) return
     const ms = event.at - copy.up.at
-    const note = (longest: Map<string, number>): void =>
-      void longest.set(event.unit, Math.max(longest.get(event.unit) ?? 0, ms))
     if (event.kind === 'unit.answers') {
-      if (!copy.answers) note(this.#answeredAfterMs)
+      if (!copy.answers) keepLongest(this.#answeredAfterMs, event.unit, ms)
       copy.answers = true
       return
     }
     this.#running.delete(processOf(event))
-    if (isOwnEnd(event) && ms < START_MS) note(this.#endedAfterMs)
+    if (isOwnEnd(event)) this.#ended(event.unit, ms)
+  }
+
+  #seeWatchdog({ unit, machine, at }: EventOf<'unit.state'>): void {
+    for (const { up } of this.#running.values())
+      if (up.unit === unit && up.machine === machine) this.#ended(unit, at - up.at)
+  }
+
+  #ended(unit: string, afterMs: number): void {
+    if (afterMs < START_MS) keepLongest(this.#endedAfterMs, unit, afterMs)
   }
 }
+
+const keepLongest = (longest: Map<string, number>, unit: string, ms: number): void =>
+  void longest.set(unit, Math.max(longest.get(unit) ?? 0, ms))

@@ -96,7 +96,11 @@ const downsDuring = (view: View, { from, end }: ActiveTime): readonly EventOf<'u
     (down) => byFleetId(down, view) === from.machine,
   )
 
-const hasExited = (view: View, time: ActiveTime): boolean => downsDuring(view, time).some(isOwnEnd)
+/** Its watchdog is ending it. One that has to be killed then, as a container's first process, has not ended by itself, yet is as broken. */
+export const isEndedByWatchdog = ({ sub }: EventOf<'unit.state'>): boolean => sub === 'stop-watchdog'
+
+const hasExited = (view: View, time: ActiveTime): boolean =>
+  (time.end?.kind === 'unit.state' && isEndedByWatchdog(time.end)) || downsDuring(view, time).some(isOwnEnd)
 
 /** systemd has stopped it, as it does with a unit that it is bound to. */
 export const wentWithAnother = (view: View, unit: Unit, time: ActiveTime): boolean =>
