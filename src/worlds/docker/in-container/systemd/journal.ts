@@ -38,7 +38,7 @@ export async function lastWords(systemd: SystemdHandle, unit: UnitName, since: n
 const SAYS_NOTHING = /^See '.* --help'\.$|^[0-9a-f]{12}: /
 
 /** What systemd says of any unit that fails, before the reason and after it. */
-const OF_EVERY_FAILURE = /^Start(?:ing|ed) |: Failed with result '|^Failed to start /
+const OF_EVERY_FAILURE = /^(?:Start|Stopp)(?:ing|ed) |: Failed with result '|^Failed to start /
 
 /** Of the entries of a journal the last of the unit's own words; where it has said nothing, systemd's. */
 export function tellingWords(entries: readonly string[], since: number): string {

@@ -139,7 +139,13 @@ describe('what a failed unit has said', () => {
   })
 
   test("or systemd's where it has said nothing, and not without end", () => {
-    const lines = ['Starting a...', 'Started a.', 'Main process exited.', "a: Failed with result 'exit-code'."]
+    const lines = [
+      'Stopped a.',
+      'Starting a...',
+      'Started a.',
+      'Main process exited.',
+      "a: Failed with result 'exit-code'.",
+    ]
     const entries = lines.map((line) => entry('systemd', line))
     expect(tellingWords(entries, 0)).toBe('Main process exited.')
     expect(tellingWords(Array(9).fill(entry('a', 'x'.repeat(500))), 0).length).toBeLessThan(1_000)
