@@ -1,4 +1,4 @@
-// What is promised of the containers of a unit whose leave is over. They are not among its processes, and systemd knows nothing of them.
+// What is promised of the containers of a unit that is stopped, or whose leave is over. They are not among its processes, and systemd knows nothing of them.
 
 import { CLEARLY_MS, promise, service, type Trial, type UnitMachine } from './bench.ts'
 
@@ -29,6 +29,22 @@ export function containerPromises(machine: () => UnitMachine): void {
     await on.reaches(name, 'active/running')
     await endsWithItsContainer(on, name, CLEARLY_MS)
   })
+
+  promise(
+    'a unit has stopped though its container runs on, and no deadline ends that any more',
+    machine,
+    async (on) => {
+      const name = on.name('a.service')
+      const command = `ExecStart=/usr/bin/docker run --rm --name ${name} ${on.machine.image} sleep 600`
+      await on.launch(name, service(command, 'KillSignal=SIGKILL'))
+      await script(on, `up-${name}`, `until docker exec ${name} true; do sleep 0.1; done`)
+      await on.until('its container is to be seen', () => on.unit(name)?.answers === undefined)
+      await on.stop(name)
+      await on.until('it is to have stopped', () => on.unit(name)?.alive === false)
+      await on.machine.run(on.machine.manager.allow(new Set([name]), () => 0))
+      await script(on, `after-${name}`, `docker run --rm ${on.machine.image} true && docker kill ${name}`)
+    },
+  )
 }
 
 /** Runs it as a unit that stays active, and waits until it has ended well. */

@@ -43,6 +43,8 @@ export class LoadedUnit {
   group: string | undefined
   /** Of a service: its `Type=`, once systemd has told it. */
   type: string | undefined
+  /** Its deadline has ended its last run, and so is to end its container too. */
+  isFenced = false
   /** The file from which it was last started. */
   #startedFrom: ReadFile | undefined
   /** It has stopped, but some process of it is still alive. */
@@ -74,6 +76,7 @@ export class LoadedUnit {
       sub: sub === undefined ? before.sub : textOf(sub),
     }
     if (!ran && this.#runs && !this.starting) this.#startedFrom = this.read // for the sake of another unit
+    if (!ran && this.#runs) this.isFenced = false
     if (!this.#runs) this.stopping = false
     return this.group !== groupBefore || JSON.stringify(this.state) !== JSON.stringify(before)
   }
@@ -92,12 +95,14 @@ export class LoadedUnit {
   }
 
   /**
-   * Checks whether processes are left after the unit has stopped. That happens with `KillMode=none`, and when a `docker run` was
-   * killed, whose container goes on.
+   * Checks whether processes are left after the unit has stopped. That happens with `KillMode=none`, and until the engine has
+   * killed the container of one that was fenced. A container that outlives any other stop is not waited for: it may never end, and
+   * the unit's next start may be what removes it.
    */
   hasLeftoverProcesses(container: string | undefined): boolean {
     const left = (): number =>
-      processesOfUnit(this.group ?? '').length + (container === undefined ? 0 : processesOfContainer(container).length)
+      processesOfUnit(this.group ?? '').length +
+      (this.isFenced && container !== undefined ? processesOfContainer(container).length : 0)
     this.#hasLeftovers = this.stopped && left() > 0
     return this.#hasLeftovers
   }

@@ -216,11 +216,13 @@ export class SystemdManager implements RunningManager {
     this.#changed()
   }
 
-  /** Kills a unit whose deadline has passed, whatever its state. */
+  /** Kills a unit whose deadline has passed, whatever its state, unless it had come to rest before. */
   #fence(unit: LoadedUnit): void {
     const { name, group = '' } = unit
     const { kernel, observer } = this.#options
     if (this.#deadlines.until(name) > kernel.timers.now()) return
+    if (unit.stopped && !unit.hasLeftoverProcesses(observer.containerOf(name))) return
+    unit.isFenced = true
     const kill = (): void => observer.fenced(name, killUnit(group))
     kill()
     for (const container of [observer.containerOf(name), ...(unit.stopped ? [] : observer.detachedBy(name))]) {
