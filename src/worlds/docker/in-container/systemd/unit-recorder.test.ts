@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals'
 import type { ServiceFact, UnitFact } from '../../../../history/event.ts'
-import { nameOf, pathOf } from './client.ts'
+import { nameOf, pathOf, type Properties } from './client.ts'
 import { containerOf, detaches, startsContainer } from './container-of.ts'
 import type { RunningContainer } from './engine.ts'
 import { Failures } from './failures.ts'
@@ -70,6 +70,33 @@ describe('main processes', () => {
       '3 unit.up 3.2',
       '4 unit.down 3.2 exited with 0',
     ])
+  })
+
+  describe('of a forking service', () => {
+    function forked(...changes: readonly (string | Properties)[]) {
+      const { processes, told } = bench()
+      for (const [index, change] of ['start', ...changes].entries()) {
+        const state = { SubState: change, StateChangeTimestamp: 1_000 * (index + 1) }
+        processes.hear(A, 'h', typeof change === 'string' ? state : change, 'forking')
+      }
+      return told
+    }
+
+    test.each(['dead', 'exited', 'stop', 'auto-restart'])(
+      'its command stands in, where that has left nothing: %s',
+      (sub) => expect(forked(sub)).toEqual(['1 unit.up 3.1', '2 unit.down 3.1 exited with 0']),
+    )
+
+    test('and for as long as the unit runs, where it has left several', () =>
+      expect(forked('start-post', 'running', 'reload', 'running', 'stop-sigterm', 'dead')).toEqual([
+        ...['1 unit.up 3.1', '7 unit.down 3.1 exited with 0 as asked'],
+      ]))
+
+    test('not for the daemon that systemd has found', () =>
+      expect(forked({ ExecMainStartTimestamp: 2_000, ExecMainExitTimestamp: 0 }, 'running')).toEqual(['2 unit.up 3.1']))
+
+    test('nor where the start has failed, or was broken off', () =>
+      expect([forked({ Result: 'exit-code' }, 'auto-restart'), forked('stop-sigterm', 'dead')]).toEqual([[], []]))
   })
 
   test('one that is seen only after its end has started and ended', () => {

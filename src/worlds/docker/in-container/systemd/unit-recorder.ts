@@ -49,7 +49,7 @@ export class UnitRecorder implements UnitObserver {
   }
 
   hear(unit: LoadedUnit, properties: Properties): void {
-    this.#processes.hear(unit.name, unit.read?.hash ?? unit.file.hash, properties)
+    this.#processes.hear(unit.name, unit.read?.hash ?? unit.file.hash, properties, unit.type)
     this.#failures.hear(unit.name, properties)
     this.#detached.hearUnit(unit.name, unit.file.text, properties)
     this.#fenced.hearUnit(unit.name, properties)
