@@ -262,3 +262,32 @@ test.each(['docker pull next', 'docker run --rm next true'])(
     expect(kinds.filter((kind) => kind === 'unit.answers' || kind === 'unit.silent')).toEqual(['unit.answers'])
   },
 )
+
+describe.each([
+  ['its program', '/opt/backup', '/opt/backup --all'],
+  ['its image', 'backup', '/usr/bin/docker run --rm backup'],
+  [
+    'the image of a container that was made before',
+    'backup',
+    '/bin/sh -c "docker create --name job backup; docker start -a job"',
+  ],
+  ['its unit', 'backup.service', '/bin/sh -c "/opt/prepare; /opt/backup"'],
+])('a job ends as is said of %s', (_, name, command) => {
+  const job = [start('backup.service', `${command}\nType=oneshot`)]
+  const ending = (code: number) => tried(job, { apps: { [name]: { ends: { afterMs: 120_000, code }, pullMs: 0 } } })
+
+  test('after so long', () => {
+    const { judgement, recording } = ending(0)
+    const [up, down] = recording.events.filter(({ kind }) => kind === 'unit.up' || kind === 'unit.down')
+    expect([judgement.verdict, Math.round((down!.at - up!.at) / 60_000)]).toEqual(['holds', 2])
+  })
+
+  test('and with that code', () => expect(ending(1).judgement.verdict).toBe('undecided'))
+})
+
+test('what is said of the end of an app does not go for a command before its start, or in its container', () => {
+  const before =
+    'ExecStartPre=/usr/bin/docker run --rm shop migrate\nExecStartPost=/bin/sh -c "sleep 5; docker exec shop warm-up"'
+  const shop = start('shop.service', `/usr/bin/docker run --rm --name shop shop\n${before}`)
+  expect(tried([shop], { apps: { shop: { ends: { afterMs: 360_000_000, code: 1 } } } }).judgement.verdict).toBe('holds')
+})

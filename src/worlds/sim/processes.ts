@@ -162,6 +162,7 @@ export class SimProcesses {
             startsBy,
             isMain: role === 'main',
             isDaemon,
+            isJob: role === 'main' && !isDaemon,
             leadsToContainer: isDaemon && namesAStart(argv.join(' ')),
           },
           new MachinePlace(this.#ports, unit),

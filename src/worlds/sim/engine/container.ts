@@ -4,7 +4,7 @@
 import type { Answering, Exit } from '../../../fleet/manager/processes.ts'
 import type { UnitName } from '../../../fleet/unit.ts'
 import { ANY, type PortBinding, type Ports } from '../programs/ports.ts'
-import type { Place, Running, Watcher } from '../programs/running.ts'
+import type { Order, Place, Running, Watcher } from '../programs/running.ts'
 import type { Publish } from './publish.ts'
 
 /** What a container is made from. */
@@ -63,6 +63,7 @@ export class Container implements Place {
   isRemoved = false
   /** Whether it is expected to run until it is stopped. An image of which nothing is known does what is expected. */
   isDaemon = true
+  isJob: boolean | undefined
   /** Who has last asked for its start. */
   starter: Starter | undefined
   /** The unit, if that was its main process. It is kept over a power cut. */
@@ -91,6 +92,12 @@ export class Container implements Place {
 
   get isInit(): boolean {
     return !this.made.hasInit
+  }
+
+  /** What is expected of a client that is attached to it is expected of its program. */
+  runsAs({ isDaemon, isJob }: Order): void {
+    this.isDaemon = isDaemon
+    this.isJob = isJob
   }
 
   /** Takes the ports that it publishes. Returns the first that somebody else has. */

@@ -205,6 +205,7 @@ export class Engine {
       image,
       healthMs: container.made.healthMs,
       isDaemon: container.isDaemon,
+      isJob: container.isJob,
     }
     container.program = this.#parts.launch(order, container, watcher)
     if (!container.program) {

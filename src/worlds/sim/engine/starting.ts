@@ -1,6 +1,6 @@
 // The commands of `docker` that run something.
 
-import { codeOf, NOWHERE, type Watcher } from '../programs/running.ts'
+import { A_STEP, codeOf, NOWHERE, type Watcher } from '../programs/running.ts'
 import type { DockerClient } from './client.ts'
 import type { Container } from './container.ts'
 import { tagged } from './images.ts'
@@ -16,7 +16,7 @@ export function run(client: DockerClient, args: readonly string[]): void {
   if (!request.isDetached) client.prepare()
   make(client, request, `docker: ${SAYS}`, 125, (container) => {
     if (!request.isDetached && request.isProxy) client.attach(container)
-    container.isDaemon = request.isDetached || client.order.isDaemon
+    if (!request.isDetached) container.runsAs(client.order)
     engine.start(container, client.starter(request.isDetached), (problem) => {
       if (problem !== undefined) {
         const code = problem.includes('executable file not found') ? 127 : 125
@@ -57,7 +57,7 @@ function make(
 
 export function startAttached(client: DockerClient, container: Container): void {
   client.attach(container)
-  container.isDaemon = client.order.isDaemon
+  container.runsAs(client.order)
   client.engine.start(container, client.starter(false), (problem) => {
     if (problem !== undefined) client.end(1, `${SAYS}${problem}`)
     else if (!client.isOver) client.follow(container)
@@ -79,11 +79,7 @@ export function exec(client: DockerClient, args: readonly string[]): void {
       client.end(codeOf(exit), exit.says)
     },
   }
-  const program = client.launch(
-    { ...client.order, argv, image: container.made.image, isDaemon: false },
-    NOWHERE,
-    watcher,
-  )
+  const program = client.launch({ ...client.order, argv, image: container.made.image, ...A_STEP }, NOWHERE, watcher)
   if (!program) return client.end(126, `OCI runtime exec failed: exec failed: ${argv[0] ?? ''}`)
   container.watchers.add({ answers: () => {}, ended: () => program.signal('KILL') })
   program.begin()

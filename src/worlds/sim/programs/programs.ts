@@ -81,7 +81,7 @@ const SHELLS: ReadonlySet<string> = new Set(['sh', 'bash', 'dash', 'ash', 'zsh']
 
 /** What a program does that starts no other one. Undefined: the machine does not have it. */
 function appFor(order: Order, name: string, { assumed, specs }: ProgramParts): App | undefined {
-  const { argv, image, isDaemon, notifies, unit } = order
+  const { argv, image, isDaemon, isJob, notifies, unit } = order
   const [program = '', ...args] = argv
   if (name === 'sleep' && args.some(isUnknown)) return isDaemon ? FOR_EVER : PAUSE
   const behaviour = behaviourOf(argv.filter((word) => !isVariable(word)))
@@ -94,8 +94,9 @@ function appFor(order: Order, name: string, { assumed, specs }: ProgramParts): A
   const idles = isIdle(name, args)
   const isKnown = idles || name.startsWith('docker')
   if (image === undefined && (name === 'systemd-notify' || !isKnown)) notifies?.()
-  if (!isDaemon || (idles && !ownSpec(specs, program))) return MAY_END
+  if (!(isDaemon || isJob) || (idles && !ownSpec(specs, program))) return MAY_END
   const spec = specOf(specs, unit, image === undefined ? [program] : namesOfImage(image))
+  if (!isDaemon) return spec?.ends ? { ...ENDS, ends: spec.ends } : MAY_END
   if (image === undefined && spec?.missing) return undefined
   if (!spec) assumed(unit, image ?? program)
   return appOf(spec ?? {}, order)

@@ -36,6 +36,8 @@ export interface Order {
   readonly unit: UnitName
   /** Its unit expects it to run until it is stopped; false: to do its work and end. An unknown program does what is expected. */
   readonly isDaemon: boolean
+  /** It does the work of a oneshot, as a daemon does that of any other service: `apps` may say how it ends. */
+  readonly isJob?: boolean | undefined
   /** It is its unit's `ExecStart=`, or a part of that. */
   readonly isMain?: boolean
   /** It is a part of a daemon that is to start a container. */
@@ -47,6 +49,9 @@ export interface Order {
   /** How long it is between two looks of the container's engine at its health; milliseconds. */
   readonly healthMs?: number | undefined
 }
+
+/** A command that is not its unit's app: it is expected to end. */
+export const A_STEP = { isDaemon: false, isJob: false } as const
 
 /** `/usr/bin/docker` is `docker`. */
 export const programName = (path: string): string => path.slice(path.lastIndexOf('/') + 1)

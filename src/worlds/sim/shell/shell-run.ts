@@ -3,7 +3,16 @@
 
 import type { Answering, Exit } from '../../../fleet/manager/processes.ts'
 import type { Clock } from '../power-timers.ts'
-import { codeOf, exited, type Order, type Output, type Place, type Running, type Watcher } from '../programs/running.ts'
+import {
+  A_STEP,
+  codeOf,
+  exited,
+  type Order,
+  type Output,
+  type Place,
+  type Running,
+  type Watcher,
+} from '../programs/running.ts'
 import { type Done, Flow, type Result } from './flow.ts'
 import { Jobs } from './jobs.ts'
 import type { ShellOptions } from './options.ts'
@@ -126,7 +135,7 @@ export class ShellRun implements Running {
   }
 
   #launch({ argv, environment, job, manner }: Launch, done: Done): void {
-    const order: Order = { ...this.#order, argv, environment, isDaemon: manner !== 'step' && this.#order.isDaemon }
+    const order: Order = { ...this.#order, argv, environment, ...(manner === 'step' && A_STEP) }
     const replaces = manner === 'last' && this.#scope.traps.size === 0
     let printed: string | undefined
     const watcher: Watcher = {
