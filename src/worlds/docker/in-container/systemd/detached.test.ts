@@ -14,7 +14,7 @@ function bench() {
     })
   const engine = (at: number, action: string, more: Record<string, string> = {}): void =>
     containers.hearEngine({ action, id: 'c1', at, attributes: { name: 'shop-2', image: 'nginx', ...more } })
-  return { told, unit, engine }
+  return { told, unit, engine, containers }
 }
 
 test.each<[string, readonly (readonly [string, string, number?])[], string | undefined]>([
@@ -79,4 +79,13 @@ test('one that a client is attached to is not detached, whoever starts beside it
   engine(20, 'start')
   engine(30, 'die', { exitCode: '1' })
   expect(told).toEqual([])
+})
+
+test("a container is that of a forking service's command while that is at work, not before or after", () => {
+  const { unit, engine, containers } = bench()
+  unit('a.service', '/opt/up')
+  engine(25, 'start')
+  for (const [index, SubState] of ['start-pre', 'start', 'start-post', 'exited'].entries())
+    containers.hearUnit('a.service', '/opt/up', { SubState, StateChangeTimestamp: 10_000 * (index + 1) }, 'forking')
+  expect([15, 25, 35].map((at) => containers.mainAt('c1', at))).toEqual([undefined, 'a.service', undefined])
 })

@@ -33,6 +33,8 @@ export class DetachedContainers {
   readonly #machine: MachineId
   readonly #say: Say
   readonly #starts = new Map<UnitName, Start>()
+  /** When the command of a forking service was last at work: systemd does not count it as a main process. */
+  readonly #forks = new Map<UnitName, { readonly began: number; ended: number }>()
   readonly #known = new Map<string, Known>()
 
   constructor(machine: MachineId, say: Say) {
@@ -40,9 +42,14 @@ export class DetachedContainers {
     this.#say = say
   }
 
-  /** @param text of its file */
-  hearUnit(unit: UnitName, text: string, properties: Properties): void {
+  /**
+   * @param text of its file
+   * @param type its `Type=`
+   */
+  hearUnit(unit: UnitName, text: string, properties: Properties, type?: string): void {
     const time = (name: string): number => Number(properties[name] ?? 0) / 1_000
+    if (type === 'forking' && 'SubState' in properties)
+      this.#hearFork(unit, properties['SubState'], time('StateChangeTimestamp'))
     const { began = Infinity, done = Infinity, mainBegan = Infinity, mainEnded = 0 } = this.#starts.get(unit) ?? {}
     const start = { text, began, done, mainBegan, mainEnded }
     if (time('InactiveExitTimestamp') > 0) {
@@ -96,8 +103,17 @@ export class DetachedContainers {
   /** The unit that has detached this container, if its main process was at work at that time. */
   mainAt(id: string, at: number): UnitName | undefined {
     const unit = this.#known.get(id)?.unit
-    const start = unit === undefined ? undefined : this.#starts.get(unit)
-    return start && start.mainBegan <= at && at <= start.mainEnded ? unit : undefined
+    if (unit === undefined) return undefined
+    const [start, fork] = [this.#starts.get(unit), this.#forks.get(unit)]
+    const isMain =
+      (start && start.mainBegan <= at && at <= start.mainEnded) || (fork && fork.began <= at && at <= fork.ended)
+    return isMain ? unit : undefined
+  }
+
+  #hearFork(unit: UnitName, sub: unknown, at: number): void {
+    const fork = this.#forks.get(unit)
+    if (sub === 'start') this.#forks.set(unit, { began: at, ended: Infinity })
+    else if (fork) fork.ended = Math.min(fork.ended, at)
   }
 
   /** Undefined: that cannot be told, and no unit is to be blamed for another's container. */

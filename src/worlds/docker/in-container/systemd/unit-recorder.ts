@@ -51,7 +51,7 @@ export class UnitRecorder implements UnitObserver {
   hear(unit: LoadedUnit, properties: Properties): void {
     this.#processes.hear(unit.name, unit.read?.hash ?? unit.file.hash, properties, unit.type)
     this.#failures.hear(unit.name, properties)
-    this.#detached.hearUnit(unit.name, unit.file.text, properties)
+    this.#detached.hearUnit(unit.name, unit.file.text, properties, unit.type)
     this.#fenced.hearUnit(unit.name, properties)
     const { group } = unit
     if (group === undefined || !this.#processes.running(unit.name)) return
