@@ -66,11 +66,19 @@ function* lengthsMs(script: readonly Words[]): Generator<number> {
   }
 }
 
+/** No program that is known takes more arguments, and a command may have a hundred thousand. */
+const MOST_WORDS = 16
+
 /** 0: it is not known. */
 function commandMs(words: Words): number {
-  // the limit of `timeout` is written as the time of `sleep` is
-  const limit = words.findIndex((word) => /(?:^|\/)timeout$/.test(word))
-  const limits = limit < 0 ? [] : words.slice(limit).map((word) => ['sleep', word])
-  const guesses = [...words.map((_, index) => words.slice(index)), ...limits]
-  return guesses.map((argv) => behaviourOf(argv)?.ends?.afterMs ?? 0).find((ms) => ms > 0) ?? 0
+  let isLimited = false
+  for (const [index, word] of words.entries()) {
+    isLimited ||= /(?:^|\/)timeout$/.test(word)
+    // the limit of `timeout` is written as the time of `sleep` is
+    const ms = endMs(words.slice(index, index + MOST_WORDS)) || (isLimited ? endMs(['sleep', word]) : 0)
+    if (ms > 0) return ms
+  }
+  return 0
 }
+
+const endMs = (argv: Words): number => behaviourOf(argv)?.ends?.afterMs ?? 0

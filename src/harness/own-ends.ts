@@ -49,11 +49,11 @@ export class OwnEnds {
       case 'unit.up':
       case 'unit.detached':
         this.#running.set(nameOf(event), event)
-        return this.#stirred(event)
+        return this.#stillStarts(event)
       case 'unit.state':
       case 'unit.container-up':
       case 'unit.answers':
-        return this.#stirred(event)
+        return this.#stillStarts(event)
       case 'unit.down':
       case 'unit.detached-ended':
         this.#running.delete(nameOf(event))
@@ -69,8 +69,9 @@ export class OwnEnds {
   }
 
   /**
-   * Of the copies that run now, and may end by then: until when the rest of them are waited for, 0 once all have ended. Those that
-   * follow them are not, or a unit that is always started again would keep every run going.
+   * Waits for the copies that run now and may end by then. Not for those that follow them, or a unit that is always started again would
+   * keep every run going.
+   * @returns until when those of them that still run are waited for; 0: none does
    */
   awaited(by: number): () => number {
     const awaited = [...this.#running].map(([name, copy]) => ({ name, copy, until: this.#overdueAt(copy, by) }))
@@ -85,10 +86,10 @@ export class OwnEnds {
     const hash = copy.kind === 'unit.up' ? copy.hash : this.#hashes.get(copy.unit)
     const endsMs = knownEndsMs(copy.unit, this.#files.get(hash ?? ''), this.#apps).filter((ms) => copy.at + ms <= by)
     const since = Math.max(this.#startedAt.get(copy.unit) ?? 0, this.#mendedAt)
-    return Math.max(0, ...endsMs.map((ms) => since + ms + OVERDUE_MS))
+    return endsMs.reduce((last, ms) => Math.max(last, since + ms + OVERDUE_MS), 0)
   }
 
-  #stirred(event: { readonly unit: string; readonly at: number; readonly hash?: string }): void {
+  #stillStarts(event: { readonly unit: string; readonly at: number; readonly hash?: string }): void {
     this.#startedAt.set(event.unit, event.at)
     if (event.hash !== undefined) this.#hashes.set(event.unit, event.hash)
   }

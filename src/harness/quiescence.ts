@@ -148,7 +148,7 @@ export class Quiescence {
     return this.#stops.lastDueAt
   }
 
-  /** Of the programs that run now and may end by themselves by then: before which time it cannot be told that the rest go on. */
+  /** Tells until when a run has to go on, to see those programs end that run now and may end by themselves by then. */
   endsAwaited(by: number): () => number {
     return this.#ends.awaited(by)
   }
