@@ -1,25 +1,30 @@
 // FleetLock has no token that would tell an old request from a new one: a `steady-state` that is acted on late frees the slot that its
 // machine has taken since. That breaks promises on any platform, so drawn schedules stay clear of it.
 
-import { machineOf } from '../machine/topology.ts'
+import { machineOf, type Topology } from '../machine/topology.ts'
 import type { Schedule, Step, When } from './schedule.ts'
 
 export const withinFleetLock = (schedule: Schedule): Schedule => withoutSlotAfterLateRequests(withShortHangs(schedule))
 
 /**
  * A server that stands still for longer than its clients wait frees a slot that was taken from the store meanwhile. So beside a
- * reboot by hand, or a machine that turns to the server and may turn back, it stands still for one call.
+ * reboot by hand, or a machine that changes between the server and the store, it stands still for one call.
  */
 function withShortHangs(schedule: Schedule): Schedule {
-  const { steps, tuning } = schedule
-  const usesBoth = (step: Step): boolean =>
-    step.do === 'operator-reboot' || (step.do === 'configure' && step.strategy === 'fleetlock')
-  if (!steps.some(usesBoth)) return schedule
+  const { topology, steps, tuning } = schedule
+  if (!steps.some((step) => usesBoth(step, topology))) return schedule
   const short = (step: Step): Step =>
     step.do === 'impair-fleetlock' && step.how === 'hung'
       ? { ...step, forMs: Math.min(step.forMs, tuning.callTimeoutMs) }
       : step
   return { ...schedule, steps: steps.map(short) }
+}
+
+/** One that turns to the server may turn back, by any later file that names no strategy. */
+function usesBoth(step: Step, topology: Topology): boolean {
+  if (step.do !== 'configure') return step.do === 'operator-reboot'
+  const turnsToStore = step.strategy === 'etcd-lock' || step.strategy === 'best-effort'
+  return turnsToStore ? machineOf(topology, step.machine)?.strategy === 'fleetlock' : step.strategy === 'fleetlock'
 }
 
 /**
