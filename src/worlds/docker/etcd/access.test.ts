@@ -77,3 +77,11 @@ test.each([
 ])('a write whose time is up may have happened: %i %s', (code, details) => {
   expect(judge(new CallFailed(code, details), 'put').outcome).toEqual({ kind: 'unknown', reason: 'no answer in time' })
 })
+
+test.each([
+  ['when its time is up, has got no answer in time', true, 'no answer in time'],
+  ['before that, is told so', false, 'etcdserver: request timed out'],
+])('a write that its member gives up %s', (_, isOverdue, reason) => {
+  const { outcome } = judge(new CallFailed(14, 'etcdserver: request timed out'), 'put', isOverdue)
+  expect(outcome).toEqual({ kind: 'unknown', reason })
+})

@@ -196,10 +196,11 @@ export class EtcdStore implements Disposable {
       abort.abort()
     }, withinMs)
     this.#askings.set(abort, timer)
+    const deadline = Date.now() + withinMs
     return {
       channel,
       signal: abort.signal,
-      deadline: Date.now() + withinMs,
+      deadline,
       answer: (outcome) => {
         channel.hear()
         if (!close()) return false
@@ -209,7 +210,7 @@ export class EtcdStore implements Disposable {
       failed: (error) => {
         if (!close()) return
         this.#options.onFailure?.(member, error instanceof Error ? error.message : String(error))
-        const judgement = judge(error, kind)
+        const judgement = judge(error, kind, Date.now() >= deadline)
         judged(judgement)
         reply.answer(judgement.outcome)
       },

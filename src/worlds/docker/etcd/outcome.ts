@@ -75,11 +75,17 @@ const NOT_WRITTEN = /^Request message serialization failure/
 /** The member is too far behind with what is committed to propose anything (v3_server.go, processInternalRaftRequestOnce). */
 const OVERLOADED = 'etcdserver: too many requests'
 
-/** Judges what a call rejected with. */
-export function judge(error: unknown, kind: StoreRequest['kind']): Judgement {
+/** What a member says at its own time limit, and at the caller's deadline too. */
+const TIMED_OUT = 'etcdserver: request timed out'
+
+/**
+ * Judges what a call rejected with.
+ * @param isOverdue its deadline has come: on a busy host the member's word of that can be heard before the caller's own timer
+ */
+export function judge(error: unknown, kind: StoreRequest['kind'], isOverdue = false): Judgement {
   const { code, details } = statusOf(error)
   if (NOT_SENT.test(details)) return { outcome: fail(FAILURES.unreachable), member: 'turn away and drop the channel' }
-  if (code === DEADLINE_EXCEEDED || code === CANCELLED)
+  if (code === DEADLINE_EXCEEDED || code === CANCELLED || (isOverdue && details.startsWith(TIMED_OUT)))
     return { outcome: NO_ANSWER, member: 'turn away and drop the channel' }
   if (NOT_WRITTEN.test(details)) return { outcome: fail(FAILURES.invalid), member: 'fine' }
   if (TOO_LARGE_FOR_GRPC.test(details)) return { outcome: fail(FAILURES.tooLarge), member: 'fine' }
