@@ -56,6 +56,15 @@ export class LoadedUnit {
     return this.#read && 'relations' in this.#read ? this.#read.relations : undefined
   }
 
+  get stopsWhenUnneeded(): boolean {
+    return this.#definition?.stopsWhenUnneeded === true
+  }
+
+  /** It takes that order only for the sake of other units. */
+  refuses(order: 'start' | 'stop'): boolean {
+    return this.#definition?.refuses[order] === true
+  }
+
   /** It runs, or is about to. */
   get isUp(): boolean {
     const { starting, active } = this.run

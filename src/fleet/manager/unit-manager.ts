@@ -14,6 +14,7 @@ import { Jobs } from './jobs/jobs.ts'
 import { LoadedUnit } from './loaded-unit.ts'
 import type { ManagedUnit, ManagerConfig, RunningManager, Until } from './manager.ts'
 import { queueJob } from './processes.ts'
+import { refusedByFile, START_REFUSED } from './read/by-dependency.ts'
 import { type ReadFile, readFile } from './read/read-file.ts'
 
 export const openUnitManager = (config: ManagerConfig): RunningManager => new Manager(config)
@@ -91,7 +92,7 @@ class Manager implements RunningManager {
     this.#next.delete(name)
     const unit = this.#units.get(name)
     if (!unit) return DONE
-    yield* this.#jobs.stop(unit)
+    if (!unit.refuses('stop')) yield* this.#jobs.stop(unit)
     unit.leaving = true
     if (unit.run.atRest) yield* this.#rested(unit)
     return DONE
@@ -109,12 +110,16 @@ class Manager implements RunningManager {
     const queued = yield* queueJob()
     if (queued.kind !== 'ok') return queued
     if ((yield* now()) >= this.#deadlines.until(name)) return fail(`Unit ${name} is past its deadline.`)
-    return yield* this.#jobs.start(name)
+    const unit = this.#ordered(name)
+    if (!unit?.refuses('start')) return yield* this.#jobs.start(name)
+    if (!unit.isUp && !this.#jobs.isToStart(name)) yield* unit.failed('refused', START_REFUSED)
+    return DONE
   }
 
   *stop(name: UnitName): Program<Outcome<void>> {
     const unit = this.#ordered(name) ?? this.#units.get(name)
     if (!unit) return fail(`Unit ${name} not loaded.`)
+    if (unit.refuses('stop')) return unit.isUp ? fail(refusedByFile(name)) : DONE
     yield* this.#jobs.stop(unit)
     return DONE
   }
@@ -153,6 +158,7 @@ class Manager implements RunningManager {
       rested: () => this.#rested(unit),
       failed: (result, says) => recorded({ kind: 'unit.failed', machine, unit: name, result, says }),
       trigger: (other) => this.#trigger(other),
+      restart: () => this.#jobs.restart(name),
       isNamed: () => this.#jobs.isNamed(name),
       isToStop: () => this.#jobs.isToStop(name),
       isUp: (other) => this.#ordered(other)?.isUp === true,

@@ -46,11 +46,11 @@ function read({ name, options }: Written): Ties {
   const among = (...kinds: readonly Relation[]): readonly UnitName[] => kinds.flatMap((kind) => relations[kind] ?? [])
   return {
     starts: [
-      ...among('requires', 'bindsTo', 'wants', 'onFailure', 'onSuccess'),
+      ...among('requires', 'bindsTo', 'wants', 'upholds', 'onFailure', 'onSuccess'),
       ...(trigger ? [triggered(name, settings.last(trigger[0], [trigger[1]], expand))] : []),
     ],
     needs: among('requires', 'requisite', 'bindsTo'),
-    follows: among('requires', 'requisite', 'bindsTo', 'partOf'),
+    follows: among('requires', 'requisite', 'bindsTo', 'partOf', 'stopPropagatedFrom'),
     rivals: among('conflicts'),
   }
 }

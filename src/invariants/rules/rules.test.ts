@@ -164,6 +164,7 @@ describe('the judge and the reference agree', () => {
     const names = ['a.service', 'b.service', 'c@1.service', 'a.timer', 'b.socket', 'c@1.path']
     const relation = fc.constantFrom(
       ...'Requires Requisite BindsTo PartOf Wants OnFailure OnSuccess Conflicts After'.split(' '),
+      ...['Upholds', 'PropagatesStopTo', 'StopPropagatedFrom'],
     )
     const line = fc.oneof(
       fc.tuple(relation, fc.constantFrom(...names, 'c@%i.service')).map(([how, to]) => `[Unit]\n${how}=${to}`),
@@ -176,7 +177,8 @@ describe('the judge and the reference agree', () => {
         for (const [name, [lines, targetState]] of Object.entries(wishes)) {
           const unit = readUnit(name, lines.join('\n'))
           units.set(name, { unit, targetState })
-          const { after: _, before: __, ...ties } = tiesOf(unit) // the order of starts is systemd's, and fleet does not read it
+          // the order of starts is systemd's, and so is whom a unit takes with it: fleet reads neither
+          const { after: _, before: __, leads: ___, ...ties } = tiesOf(unit)
           expect(asSets(ties)).toEqual(asSets(fleets.tiesOf(unit)))
         }
         const there = (name: string) => units.get(name)?.unit

@@ -8,6 +8,7 @@ import { commandLinePromises } from './unit-manager/command-lines.ts'
 import { containerPromises } from './unit-manager/containers.ts'
 import { dependencyPromises } from './unit-manager/dependencies.ts'
 import { filePromises } from './unit-manager/files.ts'
+import { inStepPromises } from './unit-manager/in-step.ts'
 import { otherTypePromises } from './unit-manager/other-types.ts'
 import { startPromises } from './unit-manager/starts.ts'
 import { stopPromises } from './unit-manager/stops.ts'
@@ -29,6 +30,7 @@ export function unitManagerContract(name: string, open: () => Promise<UnitMachin
     stopPromises(machine)
     containerPromises(machine)
     dependencyPromises(machine)
+    inStepPromises(machine)
     commandLinePromises(machine)
     otherTypePromises(machine)
   })

@@ -7,9 +7,11 @@ import { fail, now, ok, type Outcome, type Program } from '../../../runtime/oper
 import type { UnitName } from '../../unit.ts'
 import type { LoadedUnit } from '../loaded-unit.ts'
 import { notFound } from '../read/not-found.ts'
+import { StartLimit } from '../run/restart.ts'
+import { dueFor, KEPT_AT_MOST } from './due.ts'
 import { Links } from './links.ts'
 import { Rounds } from './rounds.ts'
-import { type JobKind, type Plan, planStart, planStop } from './plan.ts'
+import { type JobKind, type Plan, planRestart, planStart, planStop, prune, type Units } from './plan.ts'
 
 interface Job {
   readonly kind: JobKind
@@ -17,6 +19,12 @@ interface Job {
   began: boolean
   /** Its start has failed before anything ran. */
   isRefused?: boolean
+}
+
+/** Source: src/core/job.c, job_merging_table. */
+const INCLUDES: Readonly<Record<JobKind, readonly JobKind[]>> = {
+  ...{ restart: ['start', 'verify'], start: ['verify'] },
+  ...{ stop: [], verify: [] },
 }
 
 /** What a unit was when it was last looked at. */
@@ -28,6 +36,13 @@ export class Jobs {
   readonly #jobs = new Map<UnitName, Job>()
   readonly #seen = new Map<UnitName, Seen>()
   readonly #rounds = new Rounds()
+  readonly #kept = new WeakMap<LoadedUnit, StartLimit>()
+  readonly #units: Units = {
+    problem: (name) => this.#problem(name),
+    isDown: (name) => !this.#jobs.has(name) && this.#unit(name)?.isUp !== true,
+    isActive: (name) => !this.#jobs.has(name) && this.#unit(name)?.run.active === 'active',
+    isUp: (name) => /up|restarts/.test(seen(this.#unit(name))),
+  }
   #links = new Links()
   /** Whether `look` is running; `again`: something has changed meanwhile, and it makes another round. */
   #looking: 'no' | 'yes' | 'again' = 'no'
@@ -44,7 +59,10 @@ export class Jobs {
   /** Reads the units' relations anew. */
   link(units: Iterable<LoadedUnit>): void {
     this.#links = new Links()
-    for (const { name, relations } of units) if (relations) this.#links.add(name, relations)
+    for (const { name, relations, stopsWhenUnneeded } of units) {
+      if (relations) this.#links.add(name, relations)
+      if (stopsWhenUnneeded) this.#links.units.add(name)
+    }
   }
 
   /** Whether the unit has a relation to another one, or another one to it. */
@@ -65,28 +83,20 @@ export class Jobs {
 
   /** Starts a unit, and the units that it requires or wants. */
   *start(name: UnitName): Program<Outcome<void>> {
-    if (this.isNamed(name)) {
-      const plan: Plan = new Map()
-      const problem = planStart(plan, name, this.#links, {
-        problem: (each) => this.#problem(each),
-        isDown: (each) =>
-          !this.#jobs.has(each) && !this.#unit(each)?.run.starting && /ended|failed/.test(seen(this.#unit(each))),
-      })
-      if (problem !== undefined) return fail(problem)
-      yield* this.#take(plan)
-    } else {
-      const problem = this.#problem(name)
-      if (problem !== undefined) return fail(problem)
-      yield* (this.#unit(name) as LoadedUnit).start() // it has no problem, so it is there
-    }
+    if (this.isNamed(name)) return yield* this.#order(name, planStart)
+    const problem = this.#problem(name)
+    if (problem !== undefined) return fail(problem)
+    yield* (this.#unit(name) as LoadedUnit).start() // it has no problem, so it is there
     return ok(undefined)
   }
 
+  /** Stops a unit and those that go with it, and starts them again with all that they require or want. */
+  restart(name: UnitName): Program<Outcome<void>> {
+    return this.#order(name, planRestart)
+  }
+
   *stop(unit: LoadedUnit): Program<void> {
-    if (!this.isNamed(unit.name)) return yield* unit.run.stop()
-    const plan: Plan = new Map()
-    planStop(plan, unit.name, this.#links)
-    yield* this.#take(plan)
+    yield* this.isNamed(unit.name) ? this.#take(this.#stopOf(unit.name)) : unit.run.stop()
   }
 
   /** The unit is gone. The end of another one may have asked for its start at the last moment, which would never be over. */
@@ -105,8 +115,9 @@ export class Jobs {
     do {
       this.#looking = 'yes'
       for (const name of this.#links.units) yield* this.#notice(name)
-      for (const [name, job] of [...this.#jobs]) yield* this.#further(name, job)
+      for (const [name, job] of [...this.#jobs].toSorted(byName)) yield* this.#further(name, job)
       yield* this.#breakCycle()
+      if (!this.#isToLookAgain) for (const name of this.#links.units) yield* this.#keep(name)
     } while (this.#isToLookAgain)
     this.#looking = 'no'
   }
@@ -121,12 +132,33 @@ export class Jobs {
     return unit && !unit.leaving ? unit.problem() : notFound(name)
   }
 
-  /** New jobs take the place of old ones. */
+  #isUp(name: UnitName): boolean {
+    return seen(this.#unit(name)) === 'up'
+  }
+
+  *#order(name: UnitName, add: typeof planStart): Program<Outcome<void>> {
+    const plan: Plan = new Map()
+    const problem = add(plan, name, this.#links, this.#units)
+    if (problem !== undefined) return fail(problem)
+    prune(plan, name, this.#links, this.#units)
+    yield* this.#take(plan)
+    return ok(undefined)
+  }
+
+  #stopOf(name: UnitName): Plan {
+    const plan: Plan = new Map()
+    planStop(plan, name, this.#links)
+    prune(plan, name, this.#links, this.#units)
+    return plan
+  }
+
+  /** New jobs take the place of old ones, but for those that do as much already. */
   *#take(plan: Plan): Program<void> {
     const calledOff = new Map<LoadedUnit, boolean>()
     for (const [name, kind] of plan) {
       const unit = this.#unit(name)
       const old = this.#jobs.get(name)
+      if (old && old.unit === unit && INCLUDES[old.kind].includes(kind)) continue
       if (old?.kind === 'stop' && old.unit !== unit) yield* old.unit.run.stop() // it is on its way out, and stays there
       if (unit) this.#jobs.set(name, { kind, unit, began: false })
       if (unit && (kind === 'start' || (old?.kind === 'start' && !old.began))) calledOff.set(unit, kind !== 'start')
@@ -155,6 +187,7 @@ export class Jobs {
         if (job.isRefused || active === 'failed' || sub === 'auto-restart') yield* this.#fail(name)
         return
       case 'verify':
+        if (active === 'activating') return
         this.#done(name)
         if (active !== 'active') yield* this.#fail(name)
         return
@@ -176,7 +209,7 @@ export class Jobs {
 
   /** One that it is bound to and comes after has to be active: that its start was no failure will not do. Source: unit_verify_deps. */
   *#startBound(unit: LoadedUnit): Program<boolean> {
-    const isBoundTo = (other: UnitName): boolean => this.#links.of('endsWith', other).includes(unit.name)
+    const isBoundTo = (other: UnitName): boolean => this.#links.of('boundTo', unit.name).includes(other)
     const down = this.#links
       .of('after', unit.name)
       .find((other) => isBoundTo(other) && seen(this.#unit(other)) === 'ended')
@@ -226,18 +259,27 @@ export class Jobs {
     if (is === was) return
     this.#seen.set(name, is)
     const isOrdered = /stop|restart/.test(this.#jobs.get(name)?.kind ?? '')
-    if (was === 'up' && !isOrdered) yield* this.#withOthers('endsWith', name, 'stop')
-    if (was === 'restarts' && is === 'up') yield* this.#withOthers('stopsWith', name, 'restart')
+    if (was === 'up' && !isOrdered) yield* this.#endWith(name)
     if (is === 'failed') yield* this.#startAll('onFailure', name)
     if (is === 'ended' && !isOrdered) yield* this.#startAll('onSuccess', name)
   }
 
-  *#withOthers(link: 'endsWith' | 'stopsWith', name: UnitName, kind: 'stop' | 'restart'): Program<void> {
-    const plan: Plan = new Map()
-    for (const other of this.#links.of(link, name)) planStop(plan, other, this.#links)
-    for (const [other] of plan) if (seen(this.#unit(other)) !== 'up') plan.delete(other)
-    for (const [other] of plan) plan.set(other, kind)
+  /** Stops those that end with a unit. */
+  *#endWith(name: UnitName): Program<void> {
+    const plan: Plan = new Map(
+      this.#links.of('endsWith', name).flatMap((other) => (this.#isUp(other) ? [...this.#stopOf(other)] : [])),
+    )
+    for (const [other] of plan) if (!this.#isUp(other)) plan.delete(other)
     yield* this.#take(plan)
+  }
+
+  /** Starts or stops a unit without a job that is not as its relations have it. */
+  *#keep(name: UnitName): Program<void> {
+    const unit = this.#unit(name)
+    const due = unit && dueFor(unit, this.#links, this.#units)
+    if (unit === undefined || due === undefined) return
+    if (!this.#kept.getOrInsertComputed(unit, () => new StartLimit()).admits(yield* now(), KEPT_AT_MOST)) return
+    yield* due === 'start' ? this.#trigger(name) : this.#take(this.#stopOf(name))
   }
 
   *#startAll(link: 'onFailure' | 'onSuccess', name: UnitName): Program<void> {
@@ -248,6 +290,9 @@ export class Jobs {
     for (const other of others) yield* this.#trigger(other)
   }
 }
+
+/** Jobs that may begin at once do so in this order. Source: src/core/unit.c, unit_compare_priority. */
+const byName = ([a]: readonly [UnitName, Job], [b]: readonly [UnitName, Job]): number => (a < b ? -1 : 1)
 
 function* nothing(): Program<void> {}
 

@@ -6,34 +6,46 @@ import type { UnitName } from '../../unit.ts'
 import type { Relation, Relations } from '../read/relations.ts'
 
 /** From one unit ("it") to others ("they"). */
-type Link =
+export type Link =
   /** They are started with it; it fails where the first kind does, or the second is not up already. */
   | ('requires' | 'requisite' | 'wants')
   /** They are stopped when it starts, by its own file or by theirs. */
   | ('conflicts' | 'conflictedBy')
   /** They come first, or later. */
   | ('after' | 'before')
-  /** They are stopped with it, and started again with it. */
-  | 'stopsWith'
+  /** They are stopped with it, or restarted. */
+  | ('stopsWith' | 'restartsWith')
   /** They are stopped when it ends by itself, too. */
   | 'endsWith'
   /** They are not started when it was not. */
   | 'failsWith'
+  /** It is not to run while one of them is at rest. */
+  | 'boundTo'
+  /** It is not to be at rest while one of them is active. */
+  | 'upheldBy'
+  /** They have a use for it. */
+  | 'neededBy'
   /** They are started when it has failed, or has ended well. */
   | ('onFailure' | 'onSuccess')
 
+const PART: readonly Link[] = ['stopsWith', 'restartsWith']
+const NEED: readonly Link[] = [...PART, 'failsWith', 'neededBy']
+
 /** What each relation of a unit means for it, and for the other one. */
-const MEANING: { readonly [Kind in Relation]: { readonly own?: Link; readonly others: readonly Link[] } } = {
-  requires: { own: 'requires', others: ['stopsWith', 'failsWith'] },
-  requisite: { own: 'requisite', others: ['stopsWith', 'failsWith'] },
-  bindsTo: { own: 'requires', others: ['stopsWith', 'failsWith', 'endsWith'] },
-  wants: { own: 'wants', others: [] },
-  partOf: { others: ['stopsWith'] },
-  conflicts: { own: 'conflicts', others: ['conflictedBy'] },
-  after: { own: 'after', others: ['before'] },
-  before: { own: 'before', others: ['after'] },
-  onFailure: { own: 'onFailure', others: [] },
-  onSuccess: { own: 'onSuccess', others: [] },
+const MEANING: { readonly [Kind in Relation]: Readonly<Record<'own' | 'others', readonly Link[]>> } = {
+  requires: { own: ['requires'], others: NEED },
+  requisite: { own: ['requisite'], others: NEED },
+  bindsTo: { own: ['requires', 'boundTo'], others: [...NEED, 'endsWith'] },
+  wants: { own: ['wants'], others: ['neededBy'] },
+  upholds: { own: ['wants'], others: ['neededBy', 'upheldBy'] },
+  partOf: { own: [], others: PART },
+  propagatesStopTo: { own: ['stopsWith', 'endsWith'], others: [] },
+  stopPropagatedFrom: { own: [], others: ['stopsWith', 'endsWith'] },
+  conflicts: { own: ['conflicts'], others: ['conflictedBy'] },
+  after: { own: ['after'], others: ['before'] },
+  before: { own: ['before'], others: ['after'] },
+  onFailure: { own: ['onFailure'], others: [] },
+  onSuccess: { own: ['onSuccess'], others: [] },
 }
 
 const NONE: readonly UnitName[] = []
@@ -47,7 +59,7 @@ export class Links {
     for (const [kind, others] of Object.entries(relations)) {
       const meaning = MEANING[kind as Relation] // Object.entries forgets the keys' type
       for (const other of others) {
-        if (meaning.own) this.#link(meaning.own, unit, other)
+        for (const link of meaning.own) this.#link(link, unit, other)
         for (const link of meaning.others) this.#link(link, other, unit)
       }
     }

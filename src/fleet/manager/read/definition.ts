@@ -28,6 +28,10 @@ export type Definition = Body & {
   readonly starts?: UnitName | undefined
   readonly conditions: readonly Condition[]
   readonly asserts: readonly Condition[]
+  /** It is stopped as soon as no unit that is up needs or wants it. */
+  readonly stopsWhenUnneeded: boolean
+  /** Orders that it takes only for the sake of other units, and not from fleet. */
+  readonly refuses: Readonly<Record<'start' | 'stop', boolean>>
 }
 
 export type ServiceDefinition = Extract<Definition, { readonly kind: 'service' }>
@@ -58,7 +62,11 @@ export function bySettings(unit: UnitName, settings: Settings, on: ReadOn, hash 
     const starts = readAccepts(unit, settings) ? undefined : readTriggered(unit, settings, expand)
     const relations = readRelations(unit, settings, expand, starts)
     const conditions = readConditions(settings, expand, 'Condition')
-    return { ...body, hash, relations, starts, conditions, asserts: readConditions(settings, expand, 'Assert') }
+    const asserts = readConditions(settings, expand, 'Assert')
+    const says = (name: string): boolean => settings.flag('Unit', name) === true
+    const stopsWhenUnneeded = says('StopWhenUnneeded')
+    const refuses = { start: says('RefuseManualStart'), stop: says('RefuseManualStop') }
+    return { ...body, hash, relations, starts, conditions, asserts, stopsWhenUnneeded, refuses }
   } catch (error) {
     if (!(error instanceof BadSetting)) throw error
     return { kind: 'bad-setting', reason: error.message }

@@ -9,7 +9,8 @@ import type { Settings } from './settings.ts'
 import type { Expand } from './specifiers.ts'
 
 export type Relation =
-  | ('requires' | 'requisite' | 'wants' | 'bindsTo' | 'partOf' | 'conflicts')
+  | ('requires' | 'requisite' | 'wants' | 'upholds' | 'bindsTo' | 'partOf' | 'conflicts')
+  | ('propagatesStopTo' | 'stopPropagatedFrom')
   | ('before' | 'after' | 'onFailure' | 'onSuccess')
 
 export type Relations = { readonly [Kind in Relation]?: readonly UnitName[] }
@@ -22,7 +23,8 @@ const SETTINGS: Readonly<Record<string, Relation>> = {
     Requisite: 'requisite',
     RequisiteOverridable: 'requisite',
   },
-  ...{ Wants: 'wants', Upholds: 'wants', BindsTo: 'bindsTo', BindTo: 'bindsTo', PartOf: 'partOf' },
+  ...{ Wants: 'wants', Upholds: 'upholds', BindsTo: 'bindsTo', BindTo: 'bindsTo', PartOf: 'partOf' },
+  ...{ PropagatesStopTo: 'propagatesStopTo', StopPropagatedFrom: 'stopPropagatedFrom' },
   ...{ Conflicts: 'conflicts', Before: 'before', After: 'after', OnFailure: 'onFailure', OnSuccess: 'onSuccess' },
 }
 

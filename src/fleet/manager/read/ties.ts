@@ -9,9 +9,9 @@ import { readAccepts, readTriggered } from './trigger.ts'
 
 /**
  * `starts`: they may be started because of it. `needs`: it is not started without them. `follows`: it is stopped with them.
- * `rivals`: they are stopped when it starts. `after`: its start waits for theirs. `before`: theirs waits for its own.
+ * `leads`: they are stopped with it. `rivals`: they are stopped when it starts. `after`: its start waits for theirs. `before`: theirs waits for its own.
  */
-export type Tie = 'starts' | 'needs' | 'follows' | 'rivals' | 'after' | 'before'
+export type Tie = 'starts' | 'needs' | 'follows' | 'leads' | 'rivals' | 'after' | 'before'
 
 /** Source: systemd.unit(5). */
 const MEANS: Readonly<Record<Relation, readonly Tie[]>> = {
@@ -19,7 +19,10 @@ const MEANS: Readonly<Record<Relation, readonly Tie[]>> = {
   bindsTo: ['starts', 'needs', 'follows'],
   requisite: ['needs', 'follows'],
   partOf: ['follows'],
+  propagatesStopTo: ['leads'],
+  stopPropagatedFrom: ['follows'],
   wants: ['starts'],
+  upholds: ['starts'],
   onFailure: ['starts'],
   onSuccess: ['starts'],
   conflicts: ['rivals'],
@@ -36,7 +39,15 @@ export function tiesOf(unit: Written): Readonly<Record<Tie, readonly UnitName[]>
   if (before !== undefined) return before
   const [settings, expand] = [new Settings(unit.options), specifiersOf(unit.name, {})]
   const relations: Relations = readRelations(unit.name, settings, expand) ?? {}
-  const ties: Record<Tie, UnitName[]> = { starts: [], needs: [], follows: [], rivals: [], after: [], before: [] }
+  const ties: Record<Tie, UnitName[]> = {
+    starts: [],
+    needs: [],
+    follows: [],
+    leads: [],
+    rivals: [],
+    after: [],
+    before: [],
+  }
   for (const [relation, names] of Object.entries(relations)) {
     for (const tie of MEANS[relation as Relation]) ties[tie].push(...names) // its keys are relations
   }

@@ -140,6 +140,7 @@ export class ServiceUnit implements UnitRun {
         yield* this.#enter('activating', 'auto-restart')
         yield* changes.until(() => this.#unit.stopAsked, (yield* now()) + this.#service.restartMs)
         if (this.#unit.stopAsked || around.isToStop()) return 'success'
+        if (around.isNamed()) return yield* this.#restartWithOthers()
         // a start that was ordered while it went down by itself has waited for this one
         this.#begins = this.#startAsked
         this.#startAsked = false
@@ -151,6 +152,18 @@ export class ServiceUnit implements UnitRun {
       yield* processes.kill(true)
       return 'fenced'
     }
+  }
+
+  /** Its restart is a job, which first stops it as any other does. Source: src/core/service.c, service_enter_restart. */
+  *#restartWithOthers(): Program<Result> {
+    const { around, changes } = this.#unit
+    const ordered = yield* around.restart()
+    if (ordered.kind !== 'ok') {
+      yield* around.failed('resources', `it could not be restarted: ${ordered.reason}`)
+      return 'resources'
+    }
+    yield* changes.until(() => this.#unit.stopAsked, Infinity)
+    return 'success'
   }
 
   /** It has been started too often. If its last run failed, that stays its result. */

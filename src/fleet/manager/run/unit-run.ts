@@ -1,7 +1,7 @@
 // What the manager sees of a unit that it runs, whatever type it is of.
 
 import type { Mailbox } from '../../../runtime/mailbox.ts'
-import type { Program } from '../../../runtime/operation.ts'
+import type { Outcome, Program } from '../../../runtime/operation.ts'
 import type { UnitName } from '../../unit.ts'
 import type { MachineFiles, SystemdState } from '../manager.ts'
 
@@ -21,6 +21,8 @@ export interface RunContext<Definition> {
   readonly failed: (result: string, says: string) => Program<void>
   /** Starts another unit, as a timer does. */
   readonly trigger: (unit: UnitName) => Program<void>
+  /** Has it stopped and started again, with the units that go with it. */
+  readonly restart: () => Program<Outcome<void>>
   /** Another unit names it: systemd keeps what it knows of it, also when it is at rest. */
   readonly isNamed: () => boolean
   /** Its stop is ordered, and may still wait for others. systemd restarts no such unit. */

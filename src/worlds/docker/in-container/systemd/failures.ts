@@ -1,6 +1,7 @@
 // Records failed runs and starts of units, with systemd's result and the last lines of their log.
 
 import type { MachineId, ServiceFact } from '../../../../history/event.ts'
+import { START_REFUSED } from '../../../../fleet/manager/read/by-dependency.ts'
 import type { UnitName } from '../../../../fleet/unit.ts'
 import type { Properties } from './client.ts'
 
@@ -16,6 +17,7 @@ export interface FailuresOptions {
 const NOT_BEGUN: ReadonlyMap<string, string> = new Map([
   ['dependency', 'a unit that it requires did not start'],
   ['assert', 'an assertion in its file does not hold'],
+  ['refused', START_REFUSED],
 ])
 
 const REFUSED = 'it was refused: the service that it is there to start is missing, or runs already'

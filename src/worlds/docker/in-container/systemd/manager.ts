@@ -5,9 +5,11 @@ import { mkdirSync } from 'node:fs'
 import { setTimeout as pause } from 'node:timers/promises'
 import { Deadlines } from '../../../../fleet/manager/deadlines.ts'
 import type { Answers, ManagedUnit, RunningManager, Until } from '../../../../fleet/manager/manager.ts'
+import { BY_DEPENDENCY } from '../../../../fleet/manager/read/by-dependency.ts'
 import { notFound } from '../../../../fleet/manager/read/not-found.ts'
 import { queueJob } from '../../../../fleet/manager/processes.ts'
 import { readFile } from '../../../../fleet/manager/read/read-file.ts'
+import { tiesOf } from '../../../../fleet/manager/read/ties.ts'
 import type { UnitName } from '../../../../fleet/unit.ts'
 import type { Kernel } from '../../../../runtime/kernel.ts'
 import { Mailbox } from '../../../../runtime/mailbox.ts'
@@ -29,7 +31,7 @@ export interface UnitObserver {
   hear(unit: LoadedUnit, properties: Properties): void
   /** The same for a unit that does not belong to fleet. */
   hearOther(unit: UnitName, properties: Properties): void
-  /** A job of the unit is over. */
+  /** A job of the unit is over; or `refused` by its file, before there was one. */
   jobEnded(unit: UnitName, result: string): void
   /** The container that the unit runs, or ran last. systemd does not know it. */
   containerOf(unit: UnitName): string | undefined
@@ -104,7 +106,7 @@ export class SystemdManager implements RunningManager {
     const unit = this.#units.get(name)
     if (!unit) return DONE
     unit.unloading = true
-    if (!unit.stopped) yield* this.#order((client) => client.stop(name))
+    yield* this.#order((client) => client.stop(name)) // also at rest: a start that another unit has asked for may wait
     this.#settle(unit)
     return DONE
   }
@@ -125,9 +127,12 @@ export class SystemdManager implements RunningManager {
     this.#changed()
     if (this.#next.get(name) === unit) return DONE // it is started once it is loaded
     const ordered = yield* this.#order((client) => client.start(name, (job) => (unit.job = job)))
-    if (ordered.kind !== 'ok') unit.starting = false
+    const isRefused = ordered.kind !== 'ok' && ordered.reason.includes(BY_DEPENDENCY)
+    if (isRefused) unit.started()
+    else if (ordered.kind !== 'ok') unit.starting = false
+    if (isRefused && unit.stopped) this.#options.observer.jobEnded(name, 'refused')
     this.#settle(unit)
-    return ordered
+    return isRefused ? DONE : ordered
   }
 
   *stop(name: UnitName): Program<Outcome<void>> {
@@ -241,6 +246,20 @@ export class SystemdManager implements RunningManager {
     void this.#client.then((client) => client.resetFailed(name)).catch(() => {}) // it has not failed
     const next = this.#next.get(name)
     if (next) void this.#loadNext(next)
+    else if (this.#mayBeStarted(name)) void this.#forget(name).catch(() => {}) // it is at rest, or systemd has ended
+  }
+
+  #mayBeStarted(name: UnitName): boolean {
+    const startsIt = ({ name: other, file }: LoadedUnit): boolean =>
+      tiesOf({ name: other, options: file.options }).starts.includes(name)
+    return this.#units.values().some(startsIt)
+  }
+
+  /** systemd remembers a unit that another one names until it reads the files again, and may have started it meanwhile. */
+  async #forget(name: UnitName): Promise<void> {
+    const client = await this.#client
+    await client.reload()
+    if (!this.#units.has(name)) await client.stop(name)
   }
 
   async #loadNext(unit: LoadedUnit): Promise<void> {
