@@ -32,3 +32,19 @@ test.each([
     Array(count).fill(expect.stringContaining(`${name}=${value} names another unit on each machine`)),
   ),
 )
+
+test.each([
+  [
+    'Unit',
+    'FailureAction',
+    'reboot',
+    [/^FailureAction=reboot takes the machine down without the lock when the unit fails/],
+  ],
+  ['Service', 'ExecStart', '/bin/systemctl restart db@%i', [/^systemctl restart db@1 does nothing in the simulation/]],
+  ['Service', 'ExecStartPre', '/bin/systemctl start docker', []],
+  ['Unit', 'RefuseManualStop', 'yes', [/fleet cannot stop the unit/]],
+])('[%s] %s=%s is warned of as %p', (section, name, value, says) =>
+  expect(doubtsOfUnit('web@.service', [{ section, name, value }])).toEqual(
+    says.map((each) => expect.stringMatching(each)),
+  ),
+)

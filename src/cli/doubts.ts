@@ -2,7 +2,10 @@
 // small keeps names of what it could do without.
 
 import { doubtsOf } from '../fleet/ctl/check.ts'
+import { isOnEveryMachine } from '../fleet/manager/read/machine-units.ts'
+import { ordersOf } from '../fleet/manager/read/orders.ts'
 import { passedOverBySystemd } from '../fleet/manager/read/passed-over.ts'
+import { Settings } from '../fleet/manager/read/settings.ts'
 import { specifiersOf } from '../fleet/manager/read/specifiers.ts'
 import { tiesOf } from '../fleet/manager/read/ties.ts'
 import { UnitFileInvalid } from '../fleet/unit-file/parse.ts'
@@ -38,7 +41,23 @@ export const doubtsOfUnit = (unit: string, options: readonly UnitOption[]): read
   ...doubtsOf(options).map(({ text }) => text),
   ...passedOverBySystemd(unit, options),
   ...options.flatMap((option) => startedByMachine(unit, option)),
+  ...ofOrders(unit, options),
 ]
+
+/** Those that the unit gives, and those that it does not take. */
+function ofOrders(name: string, options: readonly UnitOption[]): readonly string[] {
+  const { toMachine, toUnits } = ordersOf({ name: name.replace('@.', '@1.'), options })
+  const matter = toUnits.filter(({ verb, units }) => verb !== 'start' || !units?.every(isOnEveryMachine))
+  return [
+    ...toMachine.map(
+      ({ says, when }) => `${says} takes the machine down without the lock when the unit ${when}: no trial plays that`,
+    ),
+    ...(new Settings(options).flag('Unit', 'RefuseManualStop')
+      ? ['with RefuseManualStop= fleet cannot stop the unit']
+      : []),
+    ...matter.map(({ says }) => `${says} does nothing in the simulation, only in containers`),
+  ]
+}
 
 const A_MACHINE = { '/etc/hostname': 'host', '/etc/machine-id': 'id' }
 

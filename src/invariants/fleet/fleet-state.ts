@@ -2,6 +2,7 @@
 // that it can be kept while a run goes on.
 
 import type { Event, EventOf, MachineId } from '../../history/event.ts'
+import { ledByOthers } from '../rules/ties.ts'
 import { tiesOf } from '../../fleet/manager/read/ties.ts'
 import { concernedBy } from '../../fleet/placement/concerns.ts'
 import { plannerOfOwed } from '../../fleet/placement/owed.ts'
@@ -51,7 +52,7 @@ export class FleetState {
   readonly #shown = new ShownUnits((id, host) => this.#isOfAnother(id, host))
   readonly #processes: UnitProcesses
   readonly #records = new UnitRecords()
-  readonly #rivals = new Set<string>()
+  readonly #yielding = new Set<string>()
   readonly #files = new Map<string, Unit>()
 
   /** @param registry replays the store's writes; a caller that knows the registry already passes its own */
@@ -99,7 +100,8 @@ export class FleetState {
     const unit = jobs.get(name)?.unit
     if (unit === undefined) return
     this.#files.set(name, unit)
-    for (const other of tiesOf(unit).rivals) if (jobs.has(other)) this.#rivals.add(name).add(other)
+    for (const other of tiesOf(unit).rivals) if (jobs.has(other)) this.#yielding.add(name).add(other)
+    for (const led of ledByOthers([unit])) this.#yielding.add(led)
   }
 
   /** Another machine is registered under this id, and what is shown of it is shown there. */
@@ -256,8 +258,11 @@ export class FleetState {
   }
 
   #pendingOn(id: MachineId): Generator<string> {
-    const [processes, records, rivals, files] = [this.#processes, this.#records, this.#rivals, this.#files]
-    return pendingOn({ snapshot: this.snapshot, shown: this.#shown.all.get(id), processes, records, rivals, files }, id)
+    const [processes, records, yielding, files] = [this.#processes, this.#records, this.#yielding, this.#files]
+    return pendingOn(
+      { snapshot: this.snapshot, shown: this.#shown.all.get(id), processes, records, yielding, files },
+      id,
+    )
   }
 }
 

@@ -7,7 +7,7 @@ import { eventsOf } from '../history/kinds.ts'
 import { memoised } from '../history/memo.ts'
 import { timelinesBy } from '../history/timelines.ts'
 import type { View } from '../history/view.ts'
-import { shutsOut } from '../rules/ties.ts'
+import { isAmong, ledByOthers, shutsOut } from '../rules/ties.ts'
 import { tiesOf } from '../../fleet/manager/read/ties.ts'
 import { placeOf, statesAt } from './by-subject.ts'
 import { everyUnitOf, heardSince, unitOf, versionsDuring } from './registry-history.ts'
@@ -20,6 +20,7 @@ import type { Stop } from './stops.ts'
 export function isStoppedForAnother(view: View, { unit: name, machine, hash, at }: Stop): boolean {
   const unit = unitOf(view, name, hash)
   if (unit === undefined) return false
+  if (isLed(view, name)) return true
   const lagMs = view.tuning.callTimeoutMs
   const since = waitedSince(view, machine, name, at)
   const near = statesAt(view, machine).between(since - lagMs, at + lagMs + (view.tuning.fleet?.stopTimeoutMs ?? 0))
@@ -33,6 +34,20 @@ export function isStoppedForAnother(view: View, { unit: name, machine, hash, at 
   const silent = new Set([...followed, ...rivals])
   return silent.size > 0 && wasCalledOff(view, silent, since, at)
 }
+
+/** Whether systemd may stop it while fleet wants it to run, for the sake of another unit. */
+export const goesWithOthers = (view: View, unit: Unit): boolean =>
+  tiesOf(unit).follows.length > 0 || isLed(view, unit.name)
+
+/** Those whose stop takes it along, by its own file or by theirs. */
+export const stoppedWith = (view: View, unit: Unit): readonly string[] => [
+  ...tiesOf(unit).follows,
+  ...everyUnitOf(view).flatMap((other) => (tiesOf(other).leads.includes(unit.name) ? other.name : [])),
+]
+
+export const isLed = (view: View, name: string): boolean => isAmong(ledIn(view), name)
+
+const ledIn = memoised((view) => ledByOthers(everyUnitOf(view)))
 
 /**
  * systemd stops a unit as soon as the start of its rival is ordered. That need never be seen to start: it may wait for others, lack

@@ -9,10 +9,11 @@ import { Spans } from '../history/spans.ts'
 import { timelinesOf } from '../history/timelines.ts'
 import type { Reboot, View } from '../history/view.ts'
 import { hasItsMetadata } from '../rules/units.ts'
-import { tiesOf, triggeredBy } from '../../fleet/manager/read/ties.ts'
+import { triggeredBy } from '../../fleet/manager/read/ties.ts'
 import { type ActiveTime, activeTimesOf } from './active-times.ts'
 import { byFleetId, failedOn, fencedOf, offOf, placeByFleetId, placeOf, statesOn } from './by-subject.ts'
 import { isOwnEnd } from './copies.ts'
+import { goesWithOthers } from './for-another.ts'
 import { everyUnitOf, registryDuring } from './registry-history.ts'
 
 /** How long systemd lets a start take, unless the unit file says otherwise (DefaultTimeoutStartSec). */
@@ -103,8 +104,14 @@ const hasExited = (view: View, time: ActiveTime): boolean =>
   (time.end?.kind === 'unit.state' && isEndedByWatchdog(time.end)) || downsDuring(view, time).some(isOwnEnd)
 
 /** systemd has stopped it, as it does with a unit that it is bound to. */
-export const wentWithAnother = (view: View, unit: Unit, time: ActiveTime): boolean =>
-  tiesOf(unit).follows.length > 0 && downsDuring(view, time).some(({ asked }) => asked === true)
+export function wentWithAnother(view: View, unit: Unit, time: ActiveTime): boolean {
+  if (!goesWithOthers(view, unit)) return false
+  // its process ends only once its stop is over, however long that takes
+  const later = statesOn(view, placeOf(time.from)).between(time.end?.at ?? Infinity, Infinity)
+  const over = time.end?.kind === 'unit.state' ? [...later].find(({ active }) => active !== 'deactivating') : undefined
+  const end = over && time.end && over.at > time.end.at ? over : time.end
+  return downsDuring(view, { ...time, end }).some(({ asked }) => asked === true)
+}
 
 const downsOf = timelinesOf('unit.down', ({ unit }) => unit)
 

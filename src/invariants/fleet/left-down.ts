@@ -7,10 +7,10 @@ import type { EventOf } from '../../history/event.ts'
 import type { Tuning } from '../../machine/tuning.ts'
 import { timelinesOf } from '../history/timelines.ts'
 import type { View } from '../history/view.ts'
-import { tiesOf } from '../../fleet/manager/read/ties.ts'
 import { activeTimesOf } from './active-times.ts'
 import { byFleetId, failedOn, lastStatesOf, offOf, placeOf, statesOn } from './by-subject.ts'
 import { containerLeftDown, containerStoppedAtOnce, lostContainer } from './detached.ts'
+import { stoppedWith } from './for-another.ts'
 import { failedLast, isFailure, isJob, ranFrom, START_MS, type Stay, wentWithAnother } from './has-run.ts'
 import { changesOf, registryOf } from './registry-history.ts'
 import { answeringOf } from './serving.ts'
@@ -53,7 +53,7 @@ function isDown(view: View, { jobs }: Snapshot, unit: Unit, last: State, stay: S
     .get(unit.name)
     ?.findLast(({ from }) => from.machine === stay.machine && from.at >= stay.since)
   if (time === undefined) return failed
-  const isLeftAlone = tiesOf(unit).follows.some((other) => jobs.get(other)?.targetState !== 'launched')
+  const isLeftAlone = stoppedWith(view, unit).some((other) => jobs.get(other)?.targetState !== 'launched')
   if (isLeftAlone && wentWithAnother(view, unit, time)) return false // an operator has stopped what it goes with
   // who has answered requests is a server, whose work is never done
   const hasDoneItsWork =

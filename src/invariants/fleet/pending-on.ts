@@ -8,7 +8,7 @@ import { conditionOf } from '../rules/conditions.ts'
 import { Settings } from '../../fleet/manager/read/settings.ts'
 import { tiesOf } from '../../fleet/manager/read/ties.ts'
 import type { Unit } from '../../fleet/unit.ts'
-import { hasAllItNeeds, startedWith, withThoseBehind } from '../rules/ties.ts'
+import { hasAllItNeeds, isAmong, startedWith, withThoseBehind } from '../rules/ties.ts'
 import { areInConflict } from '../rules/units.ts'
 import { onCallOn } from './on-call.ts'
 import { isAtRest, isStarting, isStartingOrStopping, isUnusable } from './shown-units.ts'
@@ -24,8 +24,8 @@ export interface KnownOfUnits {
   readonly shown: ReadonlyMap<string, Shown> | undefined
   readonly processes: UnitProcesses
   readonly records: UnitRecords
-  /** Units that systemd stops when another one starts, which is in the cluster or was. */
-  readonly rivals: ReadonlySet<string>
+  /** Units that systemd stops when another one starts, which is in the cluster or was; and those that others lead. */
+  readonly yielding: ReadonlySet<string>
   /** The last file of each unit that a machine has shown, also of those that were destroyed since. */
   readonly files: ReadonlyMap<string, Unit>
 }
@@ -76,7 +76,10 @@ function leftBy(unit: Unit | undefined): string {
   const options = unit?.options ?? []
   const mode = options.findLast(({ name }) => name === 'KillMode')
   if (mode?.value === 'none') return ' (with KillMode=none, only ExecStop= would have ended it)'
-  const sendsKill = new Settings(options).flag('Service', 'SendSIGKILL')
+  const settings = new Settings(options)
+  if (settings.flag('Unit', 'RefuseManualStop'))
+    return ' (with RefuseManualStop=yes, systemd does not let fleet stop it)'
+  const sendsKill = settings.flag('Service', 'SendSIGKILL')
   return sendsKill === false ? ' (with SendSIGKILL=no, nothing makes it end)' : ''
 }
 
@@ -94,7 +97,7 @@ interface Circumstances {
 }
 
 function pendingFor(
-  { snapshot, processes, records, rivals }: KnownOfUnits,
+  { snapshot, processes, records, yielding }: KnownOfUnits,
   { unit, targetState }: DesiredUnit,
   id: MachineId,
   state: Shown | undefined,
@@ -123,7 +126,7 @@ function pendingFor(
   if (isAtRest(state) && processes.isFenced(id, name))
     return `${name} was killed when ${id} gave its units up, and not started again`
   if (!isUnusable(state) && isAtRest(state) && !wasRefused(records, state)) {
-    const givesWay = tiesOf(unit).follows.length > 0 || rivals.has(name)
+    const givesWay = tiesOf(unit).follows.length > 0 || isAmong(yielding, name)
     // it may have been stopped for another before it had a main process
     if (!processes.hasRun(id, name) && !(givesWay && hasHadItsTurn(records, state)))
       return `${name} was never started on ${id}`

@@ -41,6 +41,7 @@ test.each<[string, FleetStory]>([
   ['is to be restarted', ended(withService('Restart=on-failure'))],
   ['has a second command', ended(withService('Type=oneshot\nExecStart=/usr/bin/true'))],
   ['has a timer', ended().create('db.timer', '[Timer]\nOnUnitActiveSec=1\n')],
+  ['another unit starts by a command', ended().create('job.service', withService('ExecStopPost=systemctl start db'))],
   ['a new daemon has found', restarted(ended())],
   ['ended before a new daemon had its claim', over(restarted(running()).wait(4_000))],
   ['was being started when a new daemon came', over(restartedEarly().wait(4_000).starts(DB, 'm0'))],

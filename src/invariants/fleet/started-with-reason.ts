@@ -13,6 +13,7 @@ import { tiesOf } from '../../fleet/manager/read/ties.ts'
 import { claimsOn, fencedOf, joinsOf, placeOf, statesOn } from './by-subject.ts'
 import { copiesOf, type Copy } from './copies.ts'
 import { leasesBefore } from './ended-sessions.ts'
+import { goesWithOthers } from './for-another.ts'
 import { everyUnitOf, fleetIdOf, heardSince, registryDuring, sharesId, unitOf } from './registry-history.ts'
 import { wantedOn } from './wanted-on.ts'
 
@@ -67,7 +68,7 @@ function isRerunBySystemd(view: View, { file }: Rerun): boolean {
   if (commands.length > 1 || /\s;\s/.test(commands.join())) return true
   if ((settings.oneOf('Service', 'Restart', RESTARTS) ?? 'no') !== 'no') return true
   if (settings.list('Service', 'Type').includes('forking')) return true
-  return tiesOf(file).follows.length > 0 || everyUnitOf(view).some((other) => tiesOf(other).starts.includes(file.name))
+  return goesWithOthers(view, file) || everyUnitOf(view).some((other) => tiesOf(other).starts.includes(file.name))
 }
 
 const daemonsOf = timelinesOf('fleet.started', toldBy)

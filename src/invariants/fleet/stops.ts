@@ -10,7 +10,7 @@ import { Settings } from '../../fleet/manager/read/settings.ts'
 import { tiesOf } from '../../fleet/manager/read/ties.ts'
 import { failedOn, offOf, placeOf, statesOn } from './by-subject.ts'
 import { copiesOf, copiesOn, type Copy } from './copies.ts'
-import { isStoppedForAnother } from './for-another.ts'
+import { isLed, isStoppedForAnother } from './for-another.ts'
 import { everyUnitOf, fleetIdOf, sharesId, unitOf } from './registry-history.ts'
 
 export interface Stop {
@@ -104,7 +104,9 @@ const HARMLESS: ReadonlySet<string> = new Set(['Description', 'ExecStart', 'Rest
 
 /** Whether systemd stops the unit only when it is told to. */
 export const isLeftAlone = (view: View, file: Unit): boolean =>
-  isPlain(file) && !everyUnitOf(view).some((other) => tiesOf(other).rivals.includes(file.name))
+  isPlain(file) &&
+  !isLed(view, file.name) &&
+  !everyUnitOf(view).some((other) => tiesOf(other).rivals.includes(file.name))
 
 /** No more than a process, which is gone when the unit is at rest. */
 export const isPlain = ({ options }: Unit): boolean =>

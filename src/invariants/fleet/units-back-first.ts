@@ -13,6 +13,7 @@ import type { View } from '../history/view.ts'
 import { writesOf } from '../history/writes-of-key.ts'
 import { each, type Invariant } from '../invariant.ts'
 import { conditionOf } from '../rules/conditions.ts'
+import { goesWithOthers } from './for-another.ts'
 import { tiesOf } from '../../fleet/manager/read/ties.ts'
 import { hasAllItNeeds } from '../rules/ties.ts'
 import { failedOn, offOf, type OfUnit, placeByFleetId, placeOf, registeredAt, statesOn, upsOn } from './by-subject.ts'
@@ -87,7 +88,7 @@ function notStartedIn(view: View, { good, began, tried, begun }: Boot): Missing 
   for (const { unit: name } of placedOn(view).get(id) ?? []) {
     const unit = toRunOn(id, jobs.get(name))
     if (!unit || tried.has(name)) continue
-    if (begun.get(name) === true && tiesOf(unit).follows.length > 0) continue // it was stopped with the one that it follows
+    if (begun.get(name) === true && goesWithOthers(view, unit)) continue // it was stopped with the one that it follows
     const during = registryDuring(view, began, good.at)
     if (
       during.every(

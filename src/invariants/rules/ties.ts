@@ -1,5 +1,7 @@
 // What follows for the units of a machine from their ties to each other, as the judge reads it.
 
+import { ordersOf } from '../../fleet/manager/read/orders.ts'
+import { Settings } from '../../fleet/manager/read/settings.ts'
 import { type Tie, tiesOf } from '../../fleet/manager/read/ties.ts'
 import type { TargetState, Unit, UnitName } from '../../fleet/unit.ts'
 
@@ -21,6 +23,28 @@ export const shutsOut = (one: Unit, other: Unit | undefined): boolean =>
   other !== undefined &&
   one.name !== other.name &&
   (tiesOf(one).rivals.includes(other.name) || tiesOf(other).rivals.includes(one.name))
+
+/**
+ * The names of those that systemd may stop or start though their files do not say with whom: since nobody needs them any more, by
+ * the `PropagatesStopTo=` of another unit, or by `systemctl` in its commands.
+ */
+export const ledByOthers = (units: readonly Unit[]): ReadonlySet<UnitName> =>
+  new Set(
+    units.flatMap((unit) => [
+      ...tiesOf(unit).leads,
+      ...ordersOf(unit).toUnits.flatMap((order) => order.units ?? ANY),
+      ...(stopsWhenUnneeded(unit) ? [unit.name] : []),
+    ]),
+  )
+
+/** Among those: an order names its units by a variable or a pattern. */
+const ANY = '*'
+
+export const isAmong = (led: ReadonlySet<UnitName>, name: UnitName): boolean => led.has(name) || led.has(ANY)
+
+const stopsWhenUnneeded = ({ options }: Unit): boolean =>
+  options.some(({ name }) => name === 'StopWhenUnneeded') &&
+  new Settings(options).flag('Unit', 'StopWhenUnneeded') === true
 
 /** The unit, and those that are there and that systemd starts with it. */
 export const startedWith = (unit: Unit, there: (name: UnitName) => Unit | undefined): readonly Unit[] =>
