@@ -93,7 +93,7 @@ function stoppingsIn(view: View): readonly Stopping[] {
   return all
 }
 
-/** A unit that had ended shows nothing when it is stopped, and hands the stop on all the same. */
+/** A unit that had ended shows nothing when it is told to stop, and hands the stop on all the same. */
 function wasCalledOff(view: View, names: ReadonlySet<string>, since: number, at: number): boolean {
   const from = heardSince(view, since - (view.tuning.fleet?.stopTimeoutMs ?? 0))
   return versionsDuring(view, from, heardBy(view, at)).some(
@@ -101,7 +101,7 @@ function wasCalledOff(view: View, names: ReadonlySet<string>, since: number, at:
   )
 }
 
-/** Also in turn: a stop is handed on by units that do not run. */
+/** Also in turn: a unit that hands a stop on may be seen to stop only later. */
 function followedBy(view: View, unit: Unit): ReadonlySet<string> {
   const followed = new Set(tiesOf(unit).follows)
   for (const name of followed) {
