@@ -16,18 +16,24 @@ import { isHarnessFailure } from './harness-failure.ts'
 const at = { at: 0 }
 const onGrant = { on: 'lock.granted', plusMs: 0 } as const
 
+/**
+ * How long a write of m0 is waited for. Where it has taken the lock before the fault is in force, its next one gives that back, after a
+ * boot that takes seconds on a busy host.
+ */
+const NEXT_WRITE_MS = 9000
+const nextWrite = { do: 'lose-answer', machine: 'm0', calls: 'writes', count: 1, forMs: NEXT_WRITE_MS } as const
+
 /** One trial each: what stands together falls on different machines. */
 const faults: readonly (readonly Step[])[] = [
   [
     { when: onGrant, do: 'power-cut', machine: 'm1', forMs: 1500 },
     { when: at, do: 'set-clock', machine: 'm2', skewMs: 3_600_000, forMs: 1000 },
-    // its next write gives the lock back, after a boot that takes seconds on a busy host
-    { when: onGrant, do: 'lose-answer', machine: 'm0', calls: 'writes', applied: true, count: 1, forMs: 9000 },
+    { when: onGrant, ...nextWrite, applied: true },
   ],
   [
     { when: onGrant, do: 'hang', machine: 'm1', forMs: 2000 },
     { when: onGrant, do: 'set-clock', machine: 'm2', skewMs: -3_600_000, forMs: 2000 },
-    { when: at, do: 'lose-answer', machine: 'm0', calls: 'writes', applied: false, count: 1, forMs: 3000 },
+    { when: at, ...nextWrite, applied: false },
   ],
   [
     { when: onGrant, do: 'kill-member', machine: 'm1', forMs: 2000 },
@@ -54,7 +60,7 @@ const faults: readonly (readonly Step[])[] = [
   ],
   [
     { when: at, do: 'slow-peers', machine: 'm1', delayMs: 60, jitterMs: 20, forMs: 3000 },
-    { when: at, do: 'lose-answer', machine: 'm0', calls: 'writes', applied: false, heldMs: 300, count: 1, forMs: 3000 },
+    { when: at, ...nextWrite, applied: false, heldMs: 300 },
   ],
   [{ when: onGrant, do: 'replace-member', machine: 'm1', forMs: 2000 }],
   [
