@@ -59,6 +59,11 @@ export class LoadedUnit {
     writeFileSync(join(UNIT_FOLDER, this.name), this.file.text)
   }
 
+  /** With a condition that is never met. The file has to stay until the unit has stopped, which it says how to do. */
+  putUnstartable(): void {
+    writeFileSync(join(UNIT_FOLDER, this.name), `${(this.read ?? this.file).text}\n\n[Unit]\nConditionPathExists=!/\n`)
+  }
+
   remove(): void {
     rmSync(join(UNIT_FOLDER, this.name), { force: true })
   }

@@ -106,6 +106,7 @@ export class SystemdManager implements RunningManager {
     const unit = this.#units.get(name)
     if (!unit) return DONE
     unit.unloading = true
+    if (this.#mayBeStarted(name)) yield* this.#order((client) => this.#bar(client, unit))
     yield* this.#order((client) => client.stop(name)) // also at rest: a start that another unit has asked for may wait
     this.#settle(unit)
     return DONE
@@ -246,7 +247,8 @@ export class SystemdManager implements RunningManager {
     void this.#client.then((client) => client.resetFailed(name)).catch(() => {}) // it has not failed
     const next = this.#next.get(name)
     if (next) void this.#loadNext(next)
-    else if (this.#mayBeStarted(name)) void this.#forget(name).catch(() => {}) // it is at rest, or systemd has ended
+    // systemd remembers a unit that another one names until it reads the files again
+    else if (this.#mayBeStarted(name)) void this.#client.then((client) => client.reload()).catch(() => {})
   }
 
   #mayBeStarted(name: UnitName): boolean {
@@ -255,11 +257,11 @@ export class SystemdManager implements RunningManager {
     return this.#units.values().some(startsIt)
   }
 
-  /** systemd remembers a unit that another one names until it reads the files again, and may have started it meanwhile. */
-  async #forget(name: UnitName): Promise<void> {
-    const client = await this.#client
+  /** systemd may start a unit for another one so soon after its stop that nobody sees it at rest. */
+  async #bar(client: SystemdClient, unit: LoadedUnit): Promise<void> {
+    if (this.#units.get(unit.name) !== unit) return
+    unit.putUnstartable()
     await client.reload()
-    if (!this.#units.has(name)) await client.stop(name)
   }
 
   async #loadNext(unit: LoadedUnit): Promise<void> {
