@@ -104,13 +104,16 @@ const hasExited = (view: View, time: ActiveTime): boolean =>
   (time.end?.kind === 'unit.state' && isEndedByWatchdog(time.end)) || downsDuring(view, time).some(isOwnEnd)
 
 /** systemd has stopped it, as it does with a unit that it is bound to. */
-export function wentWithAnother(view: View, unit: Unit, time: ActiveTime): boolean {
-  if (!goesWithOthers(view, unit)) return false
-  // its process ends only once its stop is over, however long that takes
-  const later = statesOn(view, placeOf(time.from)).between(time.end?.at ?? Infinity, Infinity)
-  const over = time.end?.kind === 'unit.state' ? [...later].find(({ active }) => active !== 'deactivating') : undefined
-  const end = over && time.end && over.at > time.end.at ? over : time.end
-  return downsDuring(view, { ...time, end }).some(({ asked }) => asked === true)
+export const wentWithAnother = (view: View, unit: Unit, time: ActiveTime): boolean =>
+  goesWithOthers(view, unit) && downsDuring(view, withItsStop(view, time)).some(({ asked }) => asked === true)
+
+/** Its process ends only once its stop is over, however long that takes. */
+function withItsStop(view: View, time: ActiveTime): ActiveTime {
+  if (time.end?.kind !== 'unit.state') return time
+  for (const state of statesOn(view, placeOf(time.from)).between(time.end.at, Infinity)) {
+    if (state.active !== 'deactivating') return { ...time, end: state }
+  }
+  return time
 }
 
 const downsOf = timelinesOf('unit.down', ({ unit }) => unit)

@@ -11,6 +11,7 @@ import { StartLimit } from '../run/restart.ts'
 import { dueFor, KEPT_AT_MOST } from './due.ts'
 import { Links } from './links.ts'
 import { Rounds } from './rounds.ts'
+import { type Seen, seen } from './seen.ts'
 import { type JobKind, type Plan, planRestart, planStart, planStop, prune, type Units } from './plan.ts'
 
 interface Job {
@@ -27,13 +28,11 @@ const INCLUDES: Readonly<Record<JobKind, readonly JobKind[]>> = {
   ...{ stop: [], verify: [] },
 }
 
-/** What a unit was when it was last looked at. */
-type Seen = 'up' | 'restarts' | 'goes-down' | 'ended' | 'failed'
-
 export class Jobs {
   readonly #unit: (name: UnitName) => LoadedUnit | undefined
   readonly #trigger: (name: UnitName) => Program<void>
   readonly #jobs = new Map<UnitName, Job>()
+  /** What each unit was when it was last looked at. */
   readonly #seen = new Map<UnitName, Seen>()
   readonly #rounds = new Rounds()
   readonly #kept = new WeakMap<LoadedUnit, StartLimit>()
@@ -132,7 +131,8 @@ export class Jobs {
     return unit && !unit.leaving ? unit.problem() : notFound(name)
   }
 
-  #isUp(name: UnitName): boolean {
+  /** Up, and not between two of its runs. */
+  #runs(name: UnitName): boolean {
     return seen(this.#unit(name)) === 'up'
   }
 
@@ -267,9 +267,9 @@ export class Jobs {
   /** Stops those that end with a unit. */
   *#endWith(name: UnitName): Program<void> {
     const plan: Plan = new Map(
-      this.#links.of('endsWith', name).flatMap((other) => (this.#isUp(other) ? [...this.#stopOf(other)] : [])),
+      this.#links.of('endsWith', name).flatMap((other) => (this.#runs(other) ? [...this.#stopOf(other)] : [])),
     )
-    for (const [other] of plan) if (!this.#isUp(other)) plan.delete(other)
+    for (const [other] of plan) if (!this.#runs(other)) plan.delete(other)
     yield* this.#take(plan)
   }
 
@@ -295,12 +295,3 @@ export class Jobs {
 const byName = ([a]: readonly [UnitName, Job], [b]: readonly [UnitName, Job]): number => (a < b ? -1 : 1)
 
 function* nothing(): Program<void> {}
-
-function seen(unit: LoadedUnit | undefined): Seen {
-  if (!unit) return 'ended'
-  const { active, sub } = unit.run
-  if (sub === 'auto-restart') return 'restarts'
-  if (active === 'active' || active === 'activating') return 'up'
-  if (active === 'deactivating') return 'goes-down'
-  return active === 'failed' ? 'failed' : 'ended'
-}

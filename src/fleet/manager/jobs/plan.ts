@@ -16,7 +16,7 @@ export interface Units {
   problem(unit: UnitName): string | undefined
   /** It does not run, and is not about to. */
   isDown(unit: UnitName): boolean
-  /** It is active, and no stop of it is ordered. */
+  /** It is active, and has no job. */
   isActive(unit: UnitName): boolean
   /** It is active, or on its way there. */
   isUp(unit: UnitName): boolean
@@ -103,9 +103,13 @@ export function prune(plan: Plan, ordered: UnitName, links: Links, units: Units)
   for (const unit of kept) {
     for (const other of BRINGS[plan.get(unit) ?? 'verify'].flatMap((link) => links.of(link, unit))) {
       const kind = plan.get(other)
-      if (kind === 'restart' || (kind === 'stop' ? !units.isDown(other) : kind && !units.isActive(other)))
-        kept.add(other)
+      if (kind !== undefined && !isRedundant(kind, other, units)) kept.add(other)
     }
   }
   for (const unit of plan.keys()) if (!kept.has(unit)) plan.delete(unit)
+}
+
+function isRedundant(kind: JobKind, unit: UnitName, units: Units): boolean {
+  if (kind === 'restart') return false
+  return kind === 'stop' ? units.isDown(unit) : units.isActive(unit)
 }
