@@ -7,10 +7,11 @@ import { eventsOf } from '../history/kinds.ts'
 import { memoised } from '../history/memo.ts'
 import { timelinesBy } from '../history/timelines.ts'
 import type { View } from '../history/view.ts'
-import { isAmong, ledByOthers, shutsOut } from '../rules/ties.ts'
+import { isAmong, ledByOthers, orderedBy, shutsOut, stopsWhenUnneeded } from '../rules/ties.ts'
 import { tiesOf } from '../../fleet/manager/read/ties.ts'
-import { placeOf, statesAt } from './by-subject.ts'
+import { type OfUnit, placeOf, statesAt, statesOn, upsOn } from './by-subject.ts'
 import { everyUnitOf, heardSince, unitOf, versionsDuring } from './registry-history.ts'
+import { isAtRest } from './shown-units.ts'
 import type { Stop } from './stops.ts'
 
 /**
@@ -20,9 +21,10 @@ import type { Stop } from './stops.ts'
 export function isStoppedForAnother(view: View, { unit: name, machine, hash, at }: Stop): boolean {
   const unit = unitOf(view, name, hash)
   if (unit === undefined) return false
-  if (isLed(view, name)) return true
+  if (stopsWhenUnneeded(unit)) return true
   const lagMs = view.tuning.callTimeoutMs
   const since = waitedSince(view, machine, name, at)
+  if (isLed(view, name) && mayBeOrdered(view, { unit: name, machine }, since - lagMs, at + lagMs)) return true
   const near = statesAt(view, machine).between(since - lagMs, at + lagMs + (view.tuning.fleet?.stopTimeoutMs ?? 0))
   const followed = followedBy(view, unit)
   const rivals = rivalsOf(view, unit)
@@ -35,6 +37,17 @@ export function isStoppedForAnother(view: View, { unit: name, machine, hash, at 
   return silent.size > 0 && wasCalledOff(view, silent, since, at)
 }
 
+/** A unit that names this one to `systemctl` was at work on its machine. A short run may show only by its process. */
+function mayBeOrdered(view: View, { unit, machine }: OfUnit, from: number, until: number): boolean {
+  return everyUnitOf(view).some((other) => {
+    if (!isAmong(new Set(orderedBy(other)), unit)) return false
+    const place = placeOf({ unit: other.name, machine })
+    const states = statesOn(view, place)
+    const shown = [states.lastUntil(from), ...states.between(from, until)]
+    return shown.some((state) => state && !isAtRest(state)) || upsOn(view, place).hasBetween(from, until)
+  })
+}
+
 /** Whether systemd may stop it while fleet wants it to run, for the sake of another unit. */
 export const goesWithOthers = (view: View, unit: Unit): boolean =>
   tiesOf(unit).follows.length > 0 || isLed(view, unit.name)
@@ -42,8 +55,10 @@ export const goesWithOthers = (view: View, unit: Unit): boolean =>
 /** Those whose stop takes it along, by its own file or by theirs. */
 export const stoppedWith = (view: View, unit: Unit): readonly string[] => [
   ...tiesOf(unit).follows,
-  ...everyUnitOf(view).flatMap((other) => (tiesOf(other).leads.includes(unit.name) ? other.name : [])),
+  ...leadersIn(view).flatMap((other) => (tiesOf(other).leads.includes(unit.name) ? other.name : [])),
 ]
+
+const leadersIn = memoised((view) => everyUnitOf(view).filter((unit) => tiesOf(unit).leads.length > 0))
 
 export const isLed = (view: View, name: string): boolean => isAmong(ledIn(view), name)
 
@@ -103,10 +118,10 @@ function wasCalledOff(view: View, names: ReadonlySet<string>, since: number, at:
 
 /** Also in turn: a unit that hands a stop on may be seen to stop only later. */
 function followedBy(view: View, unit: Unit): ReadonlySet<string> {
-  const followed = new Set(tiesOf(unit).follows)
+  const followed = new Set(stoppedWith(view, unit))
   for (const name of followed) {
     const files = filesByName(view).get(name) ?? []
-    for (const next of files.flatMap((file) => tiesOf(file).follows)) followed.add(next)
+    for (const next of files.flatMap((file) => stoppedWith(view, file))) followed.add(next)
   }
   return followed
 }

@@ -3,7 +3,7 @@
 
 import { describe, expect, test } from '@jest/globals'
 import { violatedBy } from '../../harness/judge.ts'
-import { FleetStory, GLOBAL, PLAIN, service } from './fleet-story-fixture.ts'
+import { FleetStory, GLOBAL, PLAIN, service, withService } from './fleet-story-fixture.ts'
 import { breaks } from '../updates/update-story-fixture.ts'
 
 const DB = 'db.service'
@@ -106,6 +106,22 @@ describe('not-taken-down', () => {
     const back = running().acquire('m0').begin('m0').down(DB, 'm0').off('m0').back('m0').join('m0').starts(DB, 'm0')
     expect(violatedBy(stopping(back).judged())).toContain('not-taken-down')
     expect(violatedBy(stopping(running()).wait(60_000).off('m0').judged())).toContain('not-taken-down')
+  })
+
+  describe.each([
+    ['names it to systemctl', withService('ExecStop=/usr/bin/systemctl stop db')],
+    ['names some unit to systemctl', withService('ExecStop=/usr/bin/systemctl stop $UNIT')],
+    ['propagates its stop to it', `[Unit]\nPropagatesStopTo=${DB}\n${PLAIN}`],
+  ])('where another unit %s', (_, text) => {
+    const JOB = 'job.service'
+    const both = () => running().create(JOB, text).run(JOB, 'm0').wait(600_000)
+    const ended = () => both().down(JOB, 'm0', 'exited with 0').load(JOB, 'm0')
+
+    test('holds for a stop as that one ends', () =>
+      expect(violatedBy(stopping(ended()).judged())).not.toContain('not-taken-down'))
+
+    test('is violated by one long after', () =>
+      breaks(stopping(ended().wait(600_000)), 'not-taken-down', /^m0 stopped db\.service at 20:00/))
   })
 
   describe('where an app requires the unit, or the unit another one', () => {

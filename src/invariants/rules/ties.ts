@@ -32,7 +32,7 @@ export const ledByOthers = (units: readonly Unit[]): ReadonlySet<UnitName> =>
   new Set(
     units.flatMap((unit) => [
       ...tiesOf(unit).leads,
-      ...ordersOf(unit).toUnits.flatMap((order) => order.units ?? ANY),
+      ...orderedBy(unit),
       ...(stopsWhenUnneeded(unit) ? [unit.name] : []),
     ]),
   )
@@ -42,7 +42,11 @@ const ANY = '*'
 
 export const isAmong = (led: ReadonlySet<UnitName>, name: UnitName): boolean => led.has(name) || led.has(ANY)
 
-const stopsWhenUnneeded = ({ options }: Unit): boolean =>
+/** Those that it names to `systemctl`. */
+export const orderedBy = (unit: Unit): readonly UnitName[] =>
+  ordersOf(unit).toUnits.flatMap((order) => order.units ?? ANY)
+
+export const stopsWhenUnneeded = ({ options }: Unit): boolean =>
   options.some(({ name }) => name === 'StopWhenUnneeded') &&
   new Settings(options).flag('Unit', 'StopWhenUnneeded') === true
 
