@@ -71,3 +71,18 @@ test.each([
 test.each(['FailureAction', 'SuccessAction', 'StartLimitAction'])('%s= that does not come about is none', (name) => {
   expect(objections(start('web.service', `${name}=reboot`))).toEqual([])
 })
+
+test.each([
+  ['restart', []],
+  ['stop', undecided(/web\.service had run, and is down in the end/)],
+  ['kill', undecided(/web\.service had run, and is down in the end/)],
+])('a timer whose job has systemctl %s an app', (verb, expected) => {
+  const job = load('job.service', '', `Type=oneshot\nExecStart=/usr/bin/systemctl ${verb} web`)
+  const timer = { ...order('start', 'job.timer'), file: '[Timer]\nOnActiveSec=2min\n' }
+  expect(objections(start('web.service', '', `${RUNS} --port 80`), job, timer)).toEqual(expected)
+})
+
+test('a unit that is only loaded runs with its claim where another has systemctl start it', () => {
+  const job = start('job.service', '', 'Type=oneshot\nExecStart=/usr/bin/systemctl start web')
+  expect(objections(load('web.service', ''), job)).toEqual([])
+})

@@ -40,7 +40,19 @@ test.each([
     'reboot',
     [/^FailureAction=reboot takes the machine down without the lock when the unit fails/],
   ],
-  ['Service', 'ExecStart', '/bin/systemctl restart db@%i', [/^systemctl restart db@1 does nothing in the simulation/]],
+  ['Service', 'ExecStart', '/bin/systemctl restart db@%i', []],
+  [
+    'Service',
+    'ExecStart',
+    '/bin/systemctl restart docker',
+    [/^systemctl restart docker may do nothing in the simulation/],
+  ],
+  [
+    'Service',
+    'ExecStart',
+    '/bin/systemctl reload-or-restart db@%i',
+    [/^systemctl reload-or-restart db@1 may do nothing/],
+  ],
   ['Service', 'ExecStartPre', '/bin/systemctl start docker', []],
   ['Unit', 'RefuseManualStop', 'yes', [/fleet cannot stop the unit/]],
 ])('[%s] %s=%s is warned of as %p', (section, name, value, says) =>

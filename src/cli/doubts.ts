@@ -47,7 +47,11 @@ export const doubtsOfUnit = (unit: string, options: readonly UnitOption[]): read
 /** Those that the unit gives, and those that it does not take. */
 function ofOrders(name: string, options: readonly UnitOption[]): readonly string[] {
   const { toMachine, toUnits } = ordersOf({ name: name.replace('@.', '@1.'), options })
-  const matter = toUnits.filter(({ verb, units }) => verb !== 'start' || !units?.every(isOnEveryMachine))
+  // the simulation has only fleet's units, and reloads none
+  const matter = toUnits.filter(
+    ({ verb, units }) =>
+      verb.includes('reload') || (verb !== 'start' && units?.some(isOnEveryMachine)) || units === undefined,
+  )
   return [
     ...toMachine.map(
       ({ says, when }) => `${says} takes the machine down without the lock when the unit ${when}: no trial plays that`,
@@ -55,7 +59,7 @@ function ofOrders(name: string, options: readonly UnitOption[]): readonly string
     ...(new Settings(options).flag('Unit', 'RefuseManualStop')
       ? ['with RefuseManualStop= fleet cannot stop the unit']
       : []),
-    ...matter.map(({ says }) => `${says} does nothing in the simulation, only in containers`),
+    ...matter.map(({ says }) => `${says} may do nothing in the simulation, only in containers`),
   ]
 }
 

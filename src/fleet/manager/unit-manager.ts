@@ -16,12 +16,18 @@ import type { ManagedUnit, ManagerConfig, RunningManager, Until } from './manage
 import { queueJob } from './processes.ts'
 import { refusedByFile, START_REFUSED } from './read/by-dependency.ts'
 import { type ReadFile, readFile } from './read/read-file.ts'
+import { Systemctl, type SystemctlCall } from './systemctl.ts'
 
-export const openUnitManager = (config: ManagerConfig): RunningManager => new Manager(config)
+export interface ModelManager extends RunningManager {
+  /** Takes what one of the machine's own programs asks. */
+  readonly systemctl: (call: SystemctlCall) => Program<void>
+}
+
+export const openUnitManager = (config: ManagerConfig): ModelManager => new Manager(config)
 
 const DONE = ok(undefined)
 
-class Manager implements RunningManager {
+class Manager implements ModelManager {
   readonly #config: ManagerConfig
   readonly #deadlines = new Deadlines()
   readonly #units = new Map<UnitName, LoadedUnit>()
@@ -34,6 +40,8 @@ class Manager implements RunningManager {
     (name) => this.#ordered(name) ?? this.#units.get(name),
     (name) => this.#trigger(name),
   )
+  /** Created by the first call: few machines get one. */
+  #systemctl: Systemctl | undefined
   #shown: readonly ManagedUnit[] | undefined
   #heldBack: ReadonlySet<UnitName> = new Set()
   #booted = 0
@@ -124,6 +132,11 @@ class Manager implements RunningManager {
     return DONE
   }
 
+  systemctl(call: SystemctlCall): Program<void> {
+    this.#systemctl ??= new Systemctl(this, this.#jobs, (name) => this.#ordered(name))
+    return this.#systemctl.take(call)
+  }
+
   holdBack(units: ReadonlySet<UnitName>): void {
     this.#heldBack = units
   }
@@ -178,6 +191,7 @@ class Manager implements RunningManager {
   *#rested(unit: LoadedUnit): Program<void> {
     const { name } = unit
     yield* this.#jobs.look()
+    this.#systemctl?.look()
     if (!unit.leaving || !unit.run.atRest || this.#units.get(name) !== unit) return
     this.#units.delete(name)
     this.#deadlines.forget(name)
@@ -193,6 +207,7 @@ class Manager implements RunningManager {
     this.#shown = undefined
     for (const mailbox of this.#subscribers) if (mailbox.messages.length === 0) yield* send(mailbox, 'changed')
     yield* this.#jobs.look()
+    this.#systemctl?.look()
   }
 
   /**

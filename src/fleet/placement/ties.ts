@@ -1,6 +1,7 @@
 // What a unit's file says of other units, as far as fleet has to know: systemd starts and stops units for each other, whatever
 // fleet wants of them.
 
+import { startedByOrder } from '../manager/read/orders.ts'
 import { triggered } from '../manager/read/trigger.ts'
 import { readRelations, type Relation } from '../manager/read/relations.ts'
 import { Settings } from '../manager/read/settings.ts'
@@ -9,7 +10,7 @@ import type { Unit, UnitName } from '../unit.ts'
 import type { DesiredUnit } from './desired.ts'
 
 export interface Ties {
-  /** They may be started because of it: with it, when it has ended, or whenever it says so, as a timer does. */
+  /** They may be started because of it: with it, when it has ended, or whenever it says so, as a timer or `systemctl` does. */
   readonly starts: readonly UnitName[]
   /** It is not started without them. */
   readonly needs: readonly UnitName[]
@@ -38,15 +39,19 @@ export function tiesOf(unit: Written): Ties {
   return ties
 }
 
-function read({ name, options }: Written): Ties {
+function read(unit: Written): Ties {
+  const { name, options } = unit
+  const ordered = startedByOrder(unit)
   const trigger = TRIGGERS[name.slice(name.lastIndexOf('.') + 1)]
-  if (trigger === undefined && !options.some(({ section }) => section === 'Unit')) return NO_TIES
+  if (trigger === undefined && ordered.length === 0 && !options.some(({ section }) => section === 'Unit'))
+    return NO_TIES
   const [settings, expand] = [new Settings(options), specifiersOf(name, {})]
   const relations = readRelations(name, settings, expand) ?? {}
   const among = (...kinds: readonly Relation[]): readonly UnitName[] => kinds.flatMap((kind) => relations[kind] ?? [])
   return {
     starts: [
       ...among('requires', 'bindsTo', 'wants', 'upholds', 'onFailure', 'onSuccess'),
+      ...ordered,
       ...(trigger ? [triggered(name, settings.last(trigger[0], [trigger[1]], expand))] : []),
     ],
     needs: among('requires', 'requisite', 'bindsTo'),

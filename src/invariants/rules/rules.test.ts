@@ -169,6 +169,7 @@ describe('the judge and the reference agree', () => {
     const line = fc.oneof(
       fc.tuple(relation, fc.constantFrom(...names, 'c@%i.service')).map(([how, to]) => `[Unit]\n${how}=${to}`),
       fc.constantFrom('[Timer]\nUnit=b.service', '[Path]\nUnit=a.service', '[Socket]\nService=a.service'),
+      fc.constantFrom('start a', 'stop a', 'restart b c@%i').map((order) => `[Service]\nExecStop=systemctl ${order}`),
     )
     const wish = fc.tuple(fc.array(line, { maxLength: 3 }), fc.constantFrom('loaded', 'launched'))
     fc.assert(

@@ -2,6 +2,7 @@
 // they promise: worlds/contracts/processes.ts.
 
 import type { Answering, Command, Exit, ProcessId, ProcessRequest } from '../../fleet/manager/processes.ts'
+import type { SystemctlCall } from '../../fleet/manager/systemctl.ts'
 import type { UnitName } from '../../fleet/unit.ts'
 import type { Port, Reply } from '../../runtime/host.ts'
 import { fail, ok } from '../../runtime/operation.ts'
@@ -77,6 +78,8 @@ export class SimProcesses {
   #engine: Engine | undefined
   /** Why no unit can be started; undefined: they can. It survives power cuts. */
   refusal: string | undefined
+  /** Hands what `systemctl` asks to the unit manager of this boot. Without one there is nothing to do. */
+  systemctl = (call: SystemctlCall): void => call.done()
   /** Counts all that were ever started: no id is used twice. */
   #started = 0
 
@@ -93,6 +96,14 @@ export class SimProcesses {
       ports: this.#ports,
       specs: around.apps ?? {},
       engine: () => (this.#engine ??= this.#newEngine()),
+      systemd: {
+        // each way takes a turn of the clock, so that no program runs within another
+        call: (call) => {
+          const done = (failure?: string): void => clock.after(0, () => call.done(failure))
+          clock.after(0, () => this.systemctl({ ...call, done }))
+        },
+        kill: (unit, signal) => clock.after(0, () => this.#kill(unit, signal)),
+      },
       assumed: (unit, program) => observer.assumed?.(unit, program),
     })
   }
@@ -198,6 +209,11 @@ export class SimProcesses {
     }
     if (request.kind === 'fence' && this.#known(request.process).exit) deliver()
     else this.#clock.after(this.#random.between(...SIGNAL_MS), deliver)
+  }
+
+  #kill(unit: UnitName, signal: string): void {
+    const alive = [...this.#processes.values()].filter(({ command, exit }) => command.unit === unit && !exit)
+    for (const { program } of alive) program.signal(signal)
   }
 
   #wait(process: Process, reply: Reply): void {

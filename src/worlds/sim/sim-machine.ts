@@ -190,12 +190,13 @@ export class SimMachine {
     this.#isNew = false
     if (!this.#parts) this.#releaseStarted()
     const hasStore = members.length > 0
-    const openUnits: OpenManager = (config) =>
-      openUnitManager({
-        ...config,
-        files: simulatedFiles(this.spec.id, number),
-        hasOwnUnits: this.spec.image !== undefined,
-      })
+    const openUnits: OpenManager = (config) => {
+      const files = simulatedFiles(this.spec.id, number)
+      const manager = openUnitManager({ ...config, files, hasOwnUnits: this.spec.image !== undefined })
+      if (this.processes)
+        this.processes.systemctl = (call) => void kernel.start('systemctl', host, manager.systemctl(call))
+      return manager
+    }
     const isAtRisk = () => this.#losses.inForce()?.how.calls === 'requests'
     const nextReport = (madeAt: number) => this.#context.slotWrites.nextReport(madeAt, tuning.reconcileMs, isAtRisk)
     const bootContext = { spec: this.spec, tuning, boot: number, startsAt, hasStore, openUnits, nextReport }

@@ -37,6 +37,7 @@ export function modelMachine(seed = 1, lateMs = 0): UnitMachine {
     frozen: false,
   }
   const manager = openUnitManager({ stopTimeoutMs: STOP_TIMEOUT_MS, machine: 'm0', files: simulatedFiles('m0', 1) })
+  processes.systemctl = (call) => void kernel.start('systemctl', host, manager.systemctl(call))
   kernel.start('manager', host, manager.run())
   return {
     manager,

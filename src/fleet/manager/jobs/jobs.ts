@@ -64,9 +64,9 @@ export class Jobs {
     }
   }
 
-  /** Whether the unit has a relation to another one, or another one to it. */
+  /** Whether the unit has a relation to another one, or another one to it; or a job is to start it, as after `systemctl restart`. */
   isNamed(unit: UnitName): boolean {
-    return this.#links.units.has(unit)
+    return this.#links.units.has(unit) || this.isToStart(unit)
   }
 
   /** Whether a job will start it, perhaps only after others. */

@@ -10,6 +10,7 @@ test.each([
   ['/bin/systemctl kill -s HUP web', ['web.service']],
   ['/bin/sh -c "curl -f localhost || systemctl try-restart web >/dev/null 2>&1"', ['web.service']],
   ["/bin/bash -ec 'if true; then \\\n  sudo /bin/systemctl stop web; fi'", ['web.service']],
+  ['/usr/bin/timeout 30 systemctl stop web ; /bin/true', ['web.service']],
   ['/bin/systemctl restart ${UNIT}', undefined],
   ["/bin/systemctl stop 'web@*'", undefined],
 ])('%s is an order to %j', (line, units) => {
@@ -29,6 +30,9 @@ test.each([
 
 test.each([
   '[Service]\nExecStart=/bin/echo reboot',
+  '[Service]\nExecStart=/bin/echo "first; reboot"',
+  `[Service]\nExecStart=/bin/sh -c 'logger "stale (reboot later)"'`,
+  `[Service]\nExecStart=/usr/bin/docker exec box sh -c 'sync; reboot'`,
   '[Service]\nExecStop=/usr/bin/docker exec redis redis-cli shutdown',
   '[Service]\nExecStop=/opt/tomcat/bin/shutdown.sh',
   '[Service]\nExecStart=/usr/bin/docker exec box systemctl restart web',

@@ -1,10 +1,12 @@
-// What a unit has systemd do besides running it: `systemctl` in its commands, and the end of its machine. The model plays neither.
+// What a unit has systemd do besides running it: `systemctl` in its commands, and the end of its machine. No world plays the latter.
 //
 // Source: systemctl(1); systemd.unit(5), "FailureAction=" and "StartLimitAction=".
 
 import type { Unit, UnitName } from '../../unit.ts'
+import { isOnEveryMachine } from './machine-units.ts'
 import { Settings } from './settings.ts'
 import { specifiersOf } from './specifiers.ts'
+import { wordsOf } from './words.ts'
 
 export interface UnitOrder {
   /** As it was written. */
@@ -26,6 +28,7 @@ export interface Orders {
   readonly toMachine: readonly MachineOrder[]
 }
 
+type Command = readonly string[]
 type Written = Pick<Unit, 'name' | 'options'>
 
 const ACTIONS = {
@@ -39,7 +42,9 @@ const OF_UNITS = /^(?:start|stop|kill|(?:try-)?(?:reload-or-)?restart)$/
 const OF_MACHINE = /^(?:reboot|poweroff|halt|kexec|shutdown)$/
 
 /** Words after which a command begins. */
-const BEFORE_A_COMMAND = /^(?:if|then|else|elif|do|while|until|!|exec|sudo|nohup|\w+=.*|(?:ba|da|a)?sh|-[a-z]*)$/
+const BEFORE_A_COMMAND =
+  /^(?:if|then|else|elif|do|while|until|[!{]|exec|sudo|nohup|env|timeout|[\d.]+[smh]?|\w+=.*|-[a-z]*)$/
+const SHELL = /^(?:ba|da|a|z)?sh$/
 
 /** Options of `systemctl` whose value is the next word. */
 const WITH_VALUE = /^(?:-s|--signal|--kill-whom?|--job-mode)$/
@@ -48,23 +53,38 @@ const known = new WeakMap<Written, Orders>()
 
 export const ordersOf = (unit: Written): Orders => known.getOrInsertComputed(unit, read)
 
+/** Those that it may have started by `systemctl`, as far as their names are known. */
+export const startedByOrder = (unit: Written): readonly UnitName[] =>
+  ordersOf(unit).toUnits.flatMap(({ verb, units = [] }) =>
+    verb.endsWith('start') ? units.filter((name) => name !== unit.name && !isOnEveryMachine(name)) : [],
+  )
+
 function read({ name, options }: Written): Orders {
   const [toUnits, toMachine]: [UnitOrder[], MachineOrder[]] = [[], []]
   if (options.some((option) => option.name.endsWith('Action'))) toMachine.push(...actionsIn(new Settings(options)))
   for (const option of options) {
     if (option.section !== 'Service' || !option.name.startsWith('Exec') || option.name === 'ExecReload') continue
     if (!/systemctl|reboot|poweroff|halt|shutdown/.test(option.value)) continue
-    for (const words of commandsIn(specifiersOf(name, {})(option.value) ?? option.value)) {
-      const [program = '', ...args] = words
-      const plain = args.filter((word, i) => !word.startsWith('-') && !WITH_VALUE.test(args[i - 1] ?? ''))
-      const [verb = '', ...names] = program === 'systemctl' ? plain : [program]
-      const says = words.join(' ')
-      if (OF_MACHINE.test(verb) && !args.includes('-c')) toMachine.push({ says, when: 'runs' })
-      else if (OF_UNITS.test(verb) && names.length > 0) toUnits.push({ says, verb, units: unitsAmong(names) })
+    for (const [program, ...args] of commandsIn(specifiersOf(name, {})(option.value) ?? option.value)) {
+      const verb = program === 'systemctl' ? withoutOptions(args)[0] : program
+      const order = program === 'systemctl' ? unitOrderOf(args) : undefined
+      if (order) toUnits.push(order)
+      else if (OF_MACHINE.test(verb ?? '') && !args.includes('-c'))
+        toMachine.push({ says: [program, ...args].join(' '), when: 'runs' })
     }
   }
   return { toUnits, toMachine }
 }
+
+/** By the arguments of `systemctl`; undefined: they start, stop or signal no unit. */
+export function unitOrderOf(args: readonly string[]): UnitOrder | undefined {
+  const [verb = '', ...names] = withoutOptions(args)
+  if (!OF_UNITS.test(verb) || names.length === 0) return undefined
+  return { says: ['systemctl', ...args].join(' '), verb, units: unitsAmong(names) }
+}
+
+const withoutOptions = (args: readonly string[]): readonly string[] =>
+  args.filter((word, i) => !word.startsWith('-') && !WITH_VALUE.test(args[i - 1] ?? ''))
 
 /** Two of them stood under `[Service]` once, and are still taken there. */
 function* actionsIn(settings: Settings): Generator<MachineOrder> {
@@ -77,16 +97,40 @@ function* actionsIn(settings: Settings): Generator<MachineOrder> {
   }
 }
 
-/** The commands of a line or of a script in it, each from its program on, which is without its folder. */
-function commandsIn(line: string): readonly (readonly string[])[] {
-  return line.split(/[;&|()`]|\{\s/).map((command) => {
-    const words = command.split(/[\s"'\\]+/).filter((word) => word !== '' && !/^\d*[<>]/.test(word))
-    const names = words.map((word) =>
-      word.slice(word.lastIndexOf('/') + 1).replace(/^[-@+!:]+(?=systemctl|reboot)/, ''),
-    )
-    const first = names.findIndex((word) => !BEFORE_A_COMMAND.test(word))
-    return first < 0 ? [] : [names[first] ?? '', ...words.slice(first + 1)]
-  })
+/** The commands of a line, and of the scripts in it: each from its program on, which is without its folder. */
+function commandsIn(line: string): readonly Command[] {
+  const words = wordsOf(line).words.map(({ text, plain }) => (plain && text === ';' ? undefined : text))
+  return between(words).flatMap(([first = '', ...rest]) => run([first.replace(/^[-@+!:]+/, ''), ...rest]))
+}
+
+/** A word with what is quoted in it, or an operator. */
+const TOKEN = /(?:"[^"]*"|'[^']*'|[^\s"';&|()`]+)+|([;&|()`\n])/g
+
+function commandsOfScript(script: string): readonly Command[] {
+  const words = Array.from(script.matchAll(TOKEN), ([word, operator]) =>
+    operator === undefined ? word.replaceAll(/"([^"]*)"|'([^']*)'/g, '$1$2') : undefined,
+  )
+  return between(words.filter((word) => !/^\d*[<>]/.test(word ?? ''))).flatMap(run)
+}
+
+/** What is run by these words: one command, or those of a script. */
+function run(words: Command): readonly Command[] {
+  const names = words.map((word) => (word.includes('=') ? word : word.slice(word.lastIndexOf('/') + 1)))
+  const first = names.findIndex((word) => !BEFORE_A_COMMAND.test(word))
+  if (first < 0) return []
+  const [program = '', args] = [names[first], words.slice(first + 1)]
+  const flag = SHELL.test(program) ? args.findIndex((word) => /^-[a-z]*c[a-z]*$/.test(word)) : -1
+  return flag < 0 ? [[program, ...args]] : commandsOfScript(args[flag + 1] ?? '')
+}
+
+/** @param words undefined separates two commands */
+function between(words: readonly (string | undefined)[]): readonly Command[] {
+  const commands: string[][] = [[]]
+  for (const word of words) {
+    if (word === undefined) commands.push([])
+    else commands.at(-1)?.push(word)
+  }
+  return commands
 }
 
 const unitsAmong = (names: readonly string[]): readonly UnitName[] | undefined =>

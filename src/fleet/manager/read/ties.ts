@@ -2,6 +2,7 @@
 // the same files (placement/ties.ts) is on trial: a mistake there must not decide what is tried, or what is right.
 
 import type { Unit, UnitName } from '../../unit.ts'
+import { startedByOrder } from './orders.ts'
 import { readRelations, type Relation, type Relations } from './relations.ts'
 import { Settings } from './settings.ts'
 import { specifiersOf } from './specifiers.ts'
@@ -53,6 +54,7 @@ export function tiesOf(unit: Written): Readonly<Record<Tie, readonly UnitName[]>
   }
   const service = triggeredBy(unit)
   if (service !== undefined) ties.starts.push(service)
+  ties.starts.push(...startedByOrder(unit))
   known.set(unit, ties)
   return ties
 }

@@ -23,7 +23,7 @@ export interface RunContext<Definition> {
   readonly trigger: (unit: UnitName) => Program<void>
   /** Has it stopped and started again, with the units that go with it. */
   readonly restart: () => Program<Outcome<void>>
-  /** Another unit names it: systemd keeps what it knows of it, also when it is at rest. */
+  /** Another unit or a job names it: systemd keeps what it knows of it, also when it is at rest. */
   readonly isNamed: () => boolean
   /** Its stop is ordered, and may still wait for others. systemd restarts no such unit. */
   readonly isToStop: () => boolean

@@ -1,7 +1,18 @@
 // What is promised of how units stay in step with those that they name: through automatic restarts, and without any order.
 
 import { expect } from '@jest/globals'
-import { APP_PORT, CLEARLY_MS, ENDLESSLY, PATIENT, promise, service, SLEEPS, unit, type UnitMachine } from './bench.ts'
+import {
+  APP_PORT,
+  BRIEFLY,
+  CLEARLY_MS,
+  ENDLESSLY,
+  PATIENT,
+  promise,
+  service,
+  SLEEPS,
+  unit,
+  type UnitMachine,
+} from './bench.ts'
 
 const RUNS = 'active/running'
 const DEAD = 'inactive/dead'
@@ -25,6 +36,7 @@ const failing = (starts: number, ...about: readonly string[]): string =>
 export function inStepPromises(machine: () => UnitMachine): void {
   restartPromises(machine)
   standingPromises(machine)
+  systemctlPromises(machine)
 }
 
 function restartPromises(machine: () => UnitMachine): void {
@@ -139,5 +151,51 @@ function standingPromises(machine: () => UnitMachine): void {
     await on.takes('start', a, RUNS, b)
     expect(await on.stop(b)).toMatchObject(refusal)
     await on.takes('stop', a, DEAD, b)
+  })
+}
+
+function systemctlPromises(machine: () => UnitMachine): void {
+  const DONE = 'active/exited'
+  const job = (...commands: readonly string[]): string =>
+    service('Type=oneshot', 'RemainAfterExit=yes', ...commands.map((each) => `ExecStart=/usr/bin/systemctl ${each}`))
+
+  promise('systemctl in a unit starts and stops another, and waits for that', machine, async (on) => {
+    const [slow, up, down] = [on.name('slow.service'), on.name('up.service'), on.name('down.service')]
+    await on.put({
+      [slow]: service(`ExecStartPre=${BRIEFLY}`, SLEEPS, `ExecStop=${BRIEFLY}`),
+      ...{ [up]: job(`start ${slow}`), [down]: job(`stop ${slow}`, `try-restart ${slow}`) },
+    })
+    expect(await on.takes('start', up, DONE)).toBeGreaterThanOrEqual(CLEARLY_MS)
+    await on.reaches(slow, RUNS)
+    expect(await on.takes('start', down, DONE)).toBeGreaterThanOrEqual(CLEARLY_MS)
+    await on.reaches(slow, DEAD)
+  })
+
+  promise('it fails with the restart that it has asked for, unless it does not wait', machine, async (on) => {
+    const [once, waits, hasty] = [on.name('once.service'), on.name('waits.service'), on.name('hasty.service')]
+    await on.put({ [waits]: job(`restart ${once}`), [hasty]: job(`--no-block restart ${once}`) })
+    await on.launch(once, unit(['StartLimitIntervalSec=600', 'StartLimitBurst=1'], SLEEPS))
+    await on.reaches(once, RUNS)
+    await on.takes('start', waits, FAILED)
+    await on.takes('start', hasty, DONE)
+    await on.reaches(once, FAILED)
+  })
+
+  promise('a stop calls off the restart that it has asked for', machine, async (on) => {
+    const [web, restarts] = [on.name('web.service'), on.name('restarts.service')]
+    await on.put({ [web]: service(SLEEPS, 'ExecStop=/bin/sleep 3'), [restarts]: job(`--no-block restart ${web}`) })
+    await on.takes('start', web, RUNS)
+    await on.takes('start', restarts, DONE)
+    await on.stop(web)
+    await on.reaches(web, DEAD)
+    await on.pass(CLEARLY_MS)
+    expect(on.shown(web)).toBe(DEAD)
+  })
+
+  promise('it signals the processes of a unit', machine, async (on) => {
+    const [web, kills] = [on.name('web.service'), on.name('kills.service')]
+    await on.put({ [web]: service(SLEEPS), [kills]: job(`kill -s KILL ${web}`) })
+    await on.takes('start', web, RUNS)
+    await on.takes('start', kills, FAILED, web)
   })
 }

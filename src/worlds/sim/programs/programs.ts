@@ -19,6 +19,7 @@ import { appOf } from './apps.ts'
 import { isIdle } from './idle.ts'
 import type { Ports } from './ports.ts'
 import { codeOf, type Order, type Place, programName, type Running, type Watcher } from './running.ts'
+import { type Systemd, systemctlRun } from './systemctl-run.ts'
 import { timed } from './timed-run.ts'
 import { isUnknown, isVariable } from './unknown.ts'
 import { unwrapped } from './wrappers.ts'
@@ -28,6 +29,7 @@ export interface ProgramParts {
   readonly ports: Ports
   readonly specs: AppSpecs
   readonly engine: () => Engine
+  readonly systemd: Systemd
   /** Called for each unknown program or image that is assumed to be an app. */
   readonly assumed: (unit: UnitName, program: string) => void
 }
@@ -68,6 +70,8 @@ export function programsOf(parts: ProgramParts): Launch {
       if (script) return new ShellRun({ ...options, script }, order, { clock, launch, asked }, place, watcher)
       if (!options.named.has('c') && first !== undefined) return launch({ ...order, argv: [first] }, place, watcher)
     }
+    const ordering = name === 'systemctl' && image === undefined && systemctlRun(argv.slice(1), parts.systemd, watcher)
+    if (ordering) return ordering
     const app = appFor(order, name, parts)
     return app && new AppRun(app, parts, place, watcher)
   }

@@ -51,6 +51,9 @@ export function unwrapped(
 /** @param length written as for `sleep`; 0 is no limit */
 function limitOf(flags: readonly string[], length: string): TimeLimit | undefined {
   const ms = behaviourOf(['sleep', length])?.ends?.afterMs ?? 0
-  const signal = /(?:^| )(?:-s|--signal)[ =]?(\w+)/.exec(flags.join(' '))?.[1] ?? 'TERM'
-  return ms === 0 ? undefined : { ms, signal: signalName(signal) }
+  return ms === 0 ? undefined : { ms, signal: signalAmong(flags) }
 }
+
+/** What `-s` or `--signal` says, else TERM. */
+export const signalAmong = (flags: readonly string[]): string =>
+  signalName(/(?:^| )(?:-s|--signal)[ =]?(\w+)/.exec(flags.join(' '))?.[1] ?? 'TERM')
