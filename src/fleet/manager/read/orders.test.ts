@@ -42,4 +42,5 @@ test.each([
   '[Service]\nExecReload=/usr/bin/systemctl kill web',
   '[Unit]\nFailureAction=reboot\nFailureAction=none',
   '[Unit]\nDescription=reboot',
+  '[Service]\nExecStart=/sbin/reboot "unclosed',
 ])('%j gives no order', (text) => expect(ordersIn(text)).toEqual({ toUnits: [], toMachine: [] }))

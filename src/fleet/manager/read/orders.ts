@@ -3,10 +3,10 @@
 // Source: systemctl(1); systemd.unit(5), "FailureAction=" and "StartLimitAction=".
 
 import type { Unit, UnitName } from '../../unit.ts'
+import { BadSetting, commandLines } from './command-line.ts'
 import { isOnEveryMachine } from './machine-units.ts'
 import { Settings } from './settings.ts'
-import { specifiersOf } from './specifiers.ts'
-import { wordsOf } from './words.ts'
+import { type Expand, specifiersOf } from './specifiers.ts'
 
 export interface UnitOrder {
   /** As it was written. */
@@ -65,7 +65,7 @@ function read({ name, options }: Written): Orders {
   for (const option of options) {
     if (option.section !== 'Service' || !option.name.startsWith('Exec') || option.name === 'ExecReload') continue
     if (!/systemctl|reboot|poweroff|halt|shutdown/.test(option.value)) continue
-    for (const [program, ...args] of commandsIn(specifiersOf(name, {})(option.value) ?? option.value)) {
+    for (const [program, ...args] of commandsIn(option.value, specifiersOf(name, {}))) {
       const verb = program === 'systemctl' ? withoutOptions(args)[0] : program
       const order = program === 'systemctl' ? unitOrderOf(args) : undefined
       if (order) toUnits.push(order)
@@ -98,19 +98,27 @@ function* actionsIn(settings: Settings): Generator<MachineOrder> {
 }
 
 /** The commands of a line, and of the scripts in it: each from its program on, which is without its folder. */
-function commandsIn(line: string): readonly Command[] {
-  const words = wordsOf(line).words.map(({ text, plain }) => (plain && text === ';' ? undefined : text))
-  return between(words).flatMap(([first = '', ...rest]) => run([first.replace(/^[-@+!:]+/, ''), ...rest]))
+function commandsIn(line: string, expand: Expand): readonly Command[] {
+  try {
+    // what only a machine can expand stands for itself
+    return commandLines(line, (word) => expand(word) ?? word).flatMap(({ argv }) => run(argv))
+  } catch (error) {
+    if (error instanceof BadSetting) return [] // the unit is not started
+    throw error
+  }
 }
 
 /** A word with what is quoted in it, or an operator. */
 const TOKEN = /(?:"[^"]*"|'[^']*'|[^\s"';&|()`]+)+|([;&|()`\n])/g
 
 function commandsOfScript(script: string): readonly Command[] {
-  const words = Array.from(script.matchAll(TOKEN), ([word, operator]) =>
-    operator === undefined ? word.replaceAll(/"([^"]*)"|'([^']*)'/g, '$1$2') : undefined,
-  )
-  return between(words.filter((word) => !/^\d*[<>]/.test(word ?? ''))).flatMap(run)
+  const commands: string[][] = [[]]
+  for (const [token, operator] of script.matchAll(TOKEN)) {
+    const word = token.replaceAll(/"([^"]*)"|'([^']*)'/g, '$1$2')
+    if (operator !== undefined) commands.push([])
+    else if (!/^\d*[<>]/.test(word)) commands.at(-1)?.push(word)
+  }
+  return commands.flatMap(run)
 }
 
 /** What is run by these words: one command, or those of a script. */
@@ -121,16 +129,6 @@ function run(words: Command): readonly Command[] {
   const [program = '', args] = [names[first], words.slice(first + 1)]
   const flag = SHELL.test(program) ? args.findIndex((word) => /^-[a-z]*c[a-z]*$/.test(word)) : -1
   return flag < 0 ? [[program, ...args]] : commandsOfScript(args[flag + 1] ?? '')
-}
-
-/** @param words undefined separates two commands */
-function between(words: readonly (string | undefined)[]): readonly Command[] {
-  const commands: string[][] = [[]]
-  for (const word of words) {
-    if (word === undefined) commands.push([])
-    else commands.at(-1)?.push(word)
-  }
-  return commands
 }
 
 const unitsAmong = (names: readonly string[]): readonly UnitName[] | undefined =>
