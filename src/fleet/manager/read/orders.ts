@@ -3,10 +3,10 @@
 // Source: systemctl(1); systemd.unit(5), "FailureAction=" and "StartLimitAction=".
 
 import type { Unit, UnitName } from '../../unit.ts'
-import { BadSetting, commandLines } from './command-line.ts'
+import { commandsIn } from './commands.ts'
 import { isOnEveryMachine } from './machine-units.ts'
 import { Settings } from './settings.ts'
-import { type Expand, specifiersOf } from './specifiers.ts'
+import { specifiersOf } from './specifiers.ts'
 
 export interface UnitOrder {
   /** As it was written. */
@@ -28,7 +28,6 @@ export interface Orders {
   readonly toMachine: readonly MachineOrder[]
 }
 
-type Command = readonly string[]
 type Written = Pick<Unit, 'name' | 'options'>
 
 const ACTIONS = {
@@ -40,11 +39,6 @@ const ACTIONS = {
 const ACTION = /^(?:none|(?:reboot|poweroff|exit)(?:-force|-immediate)?)$/
 const OF_UNITS = /^(?:start|stop|kill|(?:try-)?(?:reload-or-)?restart)$/
 const OF_MACHINE = /^(?:reboot|poweroff|halt|kexec|shutdown)$/
-
-/** Words after which a command begins. */
-const BEFORE_A_COMMAND =
-  /^(?:if|then|else|elif|do|while|until|[!{]|exec|sudo|nohup|env|timeout|[\d.]+[smh]?|\w+=.*|-[a-z]*)$/
-const SHELL = /^(?:ba|da|a|z)?sh$/
 
 /** Options of `systemctl` whose value is the next word. */
 const WITH_VALUE = /^(?:-s|--signal|--kill-whom?|--job-mode)$/
@@ -95,40 +89,6 @@ function* actionsIn(settings: Settings): Generator<MachineOrder> {
     )[0]
     if (action !== undefined && action !== 'none') yield { says: `${name}=${action}`, when }
   }
-}
-
-/** The commands of a line, and of the scripts in it: each from its program on, which is without its folder. */
-function commandsIn(line: string, expand: Expand): readonly Command[] {
-  try {
-    // what only a machine can expand stands for itself
-    return commandLines(line, (word) => expand(word) ?? word).flatMap(({ argv }) => run(argv))
-  } catch (error) {
-    if (error instanceof BadSetting) return [] // the unit is not started
-    throw error
-  }
-}
-
-/** A word with what is quoted in it, or an operator. */
-const TOKEN = /(?:"[^"]*"|'[^']*'|[^\s"';&|()`]+)+|([;&|()`\n])/g
-
-function commandsOfScript(script: string): readonly Command[] {
-  const commands: string[][] = [[]]
-  for (const [token, operator] of script.matchAll(TOKEN)) {
-    const word = token.replaceAll(/"([^"]*)"|'([^']*)'/g, '$1$2')
-    if (operator !== undefined) commands.push([])
-    else if (!/^\d*[<>]/.test(word)) commands.at(-1)?.push(word)
-  }
-  return commands.flatMap(run)
-}
-
-/** What is run by these words: one command, or those of a script. */
-function run(words: Command): readonly Command[] {
-  const names = words.map((word) => (word.includes('=') ? word : word.slice(word.lastIndexOf('/') + 1)))
-  const first = names.findIndex((word) => !BEFORE_A_COMMAND.test(word))
-  if (first < 0) return []
-  const [program = '', args] = [names[first], words.slice(first + 1)]
-  const flag = SHELL.test(program) ? args.findIndex((word) => /^-[a-z]*c[a-z]*$/.test(word)) : -1
-  return flag < 0 ? [[program, ...args]] : commandsOfScript(args[flag + 1] ?? '')
 }
 
 const unitsAmong = (names: readonly string[]): readonly UnitName[] | undefined =>

@@ -3,11 +3,12 @@
 //
 // Source: what `docker` 20.10 does.
 
+import { isVariable } from '../../../fleet/manager/read/wrappers.ts'
 import type { Exit } from '../../../fleet/manager/processes.ts'
 import { BEFORE_A_START } from '../../before-a-start.ts'
 import { FlagRefused, FlagsInvalid } from '../../docker-flags.ts'
 import { exited, type Order, type Place, type Running, type Watcher } from '../programs/running.ts'
-import { isPrinted, isVariable, nameIn } from '../programs/unknown.ts'
+import { isPrinted, nameIn } from '../programs/unknown.ts'
 import type { Container, Starter } from './container.ts'
 import { COMMANDS } from './commands.ts'
 import type { Engine } from './engine.ts'

@@ -1,7 +1,8 @@
 // The flags of a command in the simulation, where a word may be a variable whose value is not known.
 
+import { isVariable } from '../../../fleet/manager/read/wrappers.ts'
 import { type FlagChecks, type FlagSet, type ParsedFlags, parseFlags } from '../../docker-flags.ts'
-import { isUnknown, isVariable } from '../programs/unknown.ts'
+import { isUnknown } from '../programs/unknown.ts'
 import { expectedOf } from './flag-values.ts'
 
 const CHECKS: FlagChecks = {

@@ -3,6 +3,7 @@
 // What the trial says of a program or an image counts first. An unknown one does what its unit expects of it: it is an app that
 // runs until it is stopped, or a command that does its work and ends.
 
+import { isVariable } from '../../../fleet/manager/read/wrappers.ts'
 import type { UnitName } from '../../../fleet/unit.ts'
 import { behaviourOf } from '../../../machine/app.ts'
 import { type AppSpec, type AppSpecs, namesOfImage, specOf } from '../../../machine/app-spec.ts'
@@ -21,7 +22,7 @@ import type { Ports } from './ports.ts'
 import { codeOf, type Order, type Place, programName, type Running, type Watcher } from './running.ts'
 import { type Systemd, systemctlRun } from './systemctl-run.ts'
 import { timed } from './timed-run.ts'
-import { isUnknown, isVariable } from './unknown.ts'
+import { isUnknown } from './unknown.ts'
 import { unwrapped } from './wrappers.ts'
 
 export interface ProgramParts {

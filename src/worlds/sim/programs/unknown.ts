@@ -13,6 +13,3 @@ export const nameSeenBy = (unit: string, name: string): string =>
 
 /** All of the word is what a command prints: `$(cat /run/web.cid)`. It may name any container, or none. */
 export const isPrinted = (word: string): boolean => /^(?:\$\(.*\)|`.*`)$/s.test(word)
-
-/** A variable that is a word of its own. Among options it stands for more of them, or for none: `docker run $OPTS web`. */
-export const isVariable = (word: string): boolean => /^\$(?:\w+|\{\w+\})$/.test(word)

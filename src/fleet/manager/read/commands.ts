@@ -1,0 +1,61 @@
+// The commands that a line of a unit may run on its machine, whatever stands before them: a wrapper, a shell, a condition.
+
+import { BadSetting, commandLines } from './command-line.ts'
+import type { Expand } from './specifiers.ts'
+import { wrappingOf } from './wrappers.ts'
+
+/** From its program on, which is without its folder. */
+export type Command = readonly string[]
+
+/** The shell's words after which a command begins. */
+const BEFORE_A_COMMAND = /^(?:if|then|else|elif|do|while|until|[!{]|\w+=.*)$/s
+const SHELL = /^(?:ba|da|a|z)?sh$/
+
+/** They run a command too, but only if, when or where they see fit. Their flags are too many to know. */
+const LAUNCHER = /^(?:flock|chroot|nsenter|systemd-(?:run|inhibit)|chrt|taskset|stdbuf|su|runuser|xargs|busybox)$/
+const OF_INTEREST = /^(?:systemctl|reboot|poweroff|halt|shutdown|(?:ba|da|a|z)?sh)$/
+
+/** A word with what is quoted in it, or an operator. */
+const TOKEN = /(?:"[^"]*"|'[^']*'|[^\s"';&|()`]+)+|([;&|()`\n])/g
+
+const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
+
+export function commandsIn(line: string, expand: Expand): readonly Command[] {
+  try {
+    // what only a machine can expand stands for itself
+    return commandLines(line, (word) => expand(word) ?? word).flatMap(({ argv }) => run(argv))
+  } catch (error) {
+    if (error instanceof BadSetting) return [] // the unit is not started
+    throw error
+  }
+}
+
+function commandsOfScript(script: string): readonly Command[] {
+  const commands: string[][] = [[]]
+  for (const [token, operator] of script.replaceAll(/>&[\d-]/g, '>').matchAll(TOKEN)) {
+    const word = token.replaceAll(/"([^"]*)"|'([^']*)'/g, '$1$2')
+    if (operator !== undefined) commands.push([])
+    else if (!/^\d*[<>]/.test(word)) commands.at(-1)?.push(word)
+  }
+  return commands.flatMap(run)
+}
+
+/** What is run by these words: one command, or those of a script. */
+function run(words: Command): readonly Command[] {
+  const [first, ...args] = words
+  if (first === undefined) return []
+  if (BEFORE_A_COMMAND.test(first)) return run(args)
+  const program = nameOf(first)
+  const wrapped = wrappingOf(program, words)
+  if (wrapped) return run(wrapped.argv)
+  if (LAUNCHER.test(program)) return [[program], ...launchedBy(args)]
+  const flag = SHELL.test(program) ? args.findIndex((word) => /^-[a-z]*c[a-z]*$/.test(word)) : -1
+  return flag < 0 ? [[program, ...args]] : commandsOfScript(args[flag + 1] ?? '')
+}
+
+function launchedBy(args: readonly string[]): readonly Command[] {
+  const first = args.findIndex((word) => !word.includes(' ') && OF_INTEREST.test(nameOf(word)))
+  if (first >= 0) return run(args.slice(first))
+  const flag = args.findIndex((word) => word === '-c' || word === '--command')
+  return flag < 0 ? [] : commandsOfScript(args[flag + 1] ?? '')
+}
