@@ -17,6 +17,8 @@ export interface Timer {
   readonly unit: UnitName
   readonly after: readonly { readonly base: TimerBase; readonly ms: number }[]
   readonly calendar: readonly CalendarEvent[]
+  /** Each start is put off by a random time below this. */
+  readonly randomDelayMs: number
 }
 
 const BASES: Readonly<Record<string, TimerBase>> = {
@@ -41,5 +43,6 @@ export function readTimer(unit: UnitName, settings: Settings, expand: Expand): T
     }
   }
   if (after.length + calendar.length === 0) throw new BadSetting('the timer says no time')
-  return { unit: triggered(unit, settings.last('Timer', ['Unit'], expand)), after, calendar }
+  const randomDelayMs = settings.last('Timer', ['RandomizedDelaySec'], parseTimeSpan) ?? 0
+  return { unit: triggered(unit, settings.last('Timer', ['Unit'], expand)), after, calendar, randomDelayMs }
 }

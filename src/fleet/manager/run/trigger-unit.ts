@@ -4,7 +4,7 @@
 // Source: systemd.timer(5), systemd.path(5); src/core/timer.c, timer_enter_waiting and timer_trigger_notify; src/core/path.c.
 
 import { Mailbox } from '../../../runtime/mailbox.ts'
-import { now, type Program, receive, send, wallClock } from '../../../runtime/operation.ts'
+import { now, type Program, random, receive, send, wallClock } from '../../../runtime/operation.ts'
 import type { UnitName } from '../../unit.ts'
 import type { SystemdState } from '../manager.ts'
 import type { Service } from '../read/service.ts'
@@ -29,6 +29,8 @@ export interface Trigger {
   readonly unit: UnitName
   /** When it starts its unit next; Infinity: never. */
   readonly next: (times: Times) => number
+  /** Each start is put off by a random time below this. Absent: by none. */
+  readonly randomDelayMs?: number
   /** What it shows when there is nothing more to wait for. */
   readonly over: string
   /** It fails when it would start its unit more often, or that was started too often. Absent: it goes on, as a timer does. */
@@ -112,6 +114,7 @@ export class TriggerUnit<Definition> implements UnitRun {
     const { booted } = this.#around
     let seen: Pick<Times, 'triggered' | 'unitActive' | 'unitInactive'> = {}
     let wasUp = false
+    let delayMs = yield* this.#delayMs()
     const triggers = new StartLimit()
     while (this.#wanted) {
       const { unit, next, over, limit } = this.#trigger(this.#around.definition())
@@ -119,7 +122,7 @@ export class TriggerUnit<Definition> implements UnitRun {
       const isUp = this.#around.isUp(unit)
       if (isUp !== wasUp) seen = { ...seen, [isUp ? 'unitActive' : 'unitInactive']: time }
       wasUp = isUp
-      const at = isUp ? Infinity : next({ now: time, calendar: yield* wallClock(), booted, started, ...seen })
+      const at = isUp ? Infinity : next({ now: time, calendar: yield* wallClock(), booted, started, ...seen }) + delayMs
       if (at <= time && this.active !== 'active') {
         yield* this.#enter('active', 'waiting') // its unit is ordered after it, and would wait for its start to end
       } else if (at <= time) {
@@ -130,6 +133,7 @@ export class TriggerUnit<Definition> implements UnitRun {
           return { result: 'trigger-limit-hit', says: `it has tried too often in a row to start ${unit}` }
         }
         seen = { ...seen, triggered: time }
+        delayMs = yield* this.#delayMs()
         yield* this.#around.trigger(unit)
         if (!this.#around.isUp(unit)) yield* receive(this.#changes, REFUSED_AGAIN_MS)
       } else {
@@ -138,6 +142,11 @@ export class TriggerUnit<Definition> implements UnitRun {
       }
     }
     return undefined
+  }
+
+  *#delayMs(): Program<number> {
+    const { randomDelayMs = 0 } = this.#trigger(this.#around.definition())
+    return randomDelayMs < 1 ? 0 : yield* random(Math.floor(Math.min(randomDelayMs, 2 ** 32)))
   }
 
   *#enter(active: SystemdState['active'], sub: string): Program<void> {

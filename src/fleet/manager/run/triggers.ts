@@ -37,6 +37,7 @@ export function timerTrigger({ timer }: TimerDefinition): Trigger {
       return Math.min(...spans, ...dates)
     },
     over: 'elapsed',
+    randomDelayMs: timer.randomDelayMs,
   }
 }
 
