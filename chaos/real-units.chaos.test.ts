@@ -2,6 +2,7 @@
 // reboots, a hang and a power cut; and what fails says why.
 
 import { expect, test } from '@jest/globals'
+import { violatedBy } from '../src/harness/judge.ts'
 import { runTrial } from '../src/harness/trial.ts'
 import type { Event } from '../src/history/event.ts'
 import { reference } from '../src/machine/reference.ts'
@@ -11,6 +12,7 @@ import type { Schedule, Step } from '../src/schedule/schedule.ts'
 import { dockerWorld } from '../src/worlds/docker/docker-world.ts'
 import { findEngine } from '../src/worlds/docker/engine/find-engine.ts'
 import { ensureImages } from '../src/worlds/docker/images/ensure-images.ts'
+import { simWorld } from '../src/worlds/sim/sim-world.ts'
 import { hasHeld } from './as-expected.ts'
 
 /** It serves HTTP on a port of its own, is small, and is on every host that runs these tests. */
@@ -78,6 +80,55 @@ test('units that run containers answer again after whatever happens to their mac
     expect(of(events, 'unit.down').filter((down) => down.machine === machine && down.process === process)).toEqual([])
   }
 })
+
+test.each([
+  ['a command', '[Service]\nType=oneshot\nExecStart=/sbin/reboot\n'],
+  ['an action', '[Unit]\nFailureAction=reboot\n[Service]\nExecStart=/bin/false\nRestart=always\nRestartSec=1h\n'],
+])(
+  'a unit reboots its machine by %s, and is named for it, in both worlds',
+  async (_, file) => {
+    const unit = 'job.service'
+    const steps: Step[] = [
+      { when: { at: 0 }, do: 'start-unit', machine: 'm1', unit, file: `${file}[X-Fleet]\nMachineID=m1\n` },
+      { when: { on: 'reboot.started', plusMs: 0 }, do: 'destroy-unit', machine: 'm0', unit },
+    ]
+    const machines = cluster({ both: 1, workers: 1 }).machines.map((each) => ({ ...each, fleet: { metadata: {} } }))
+    const schedule = { ...scheduleOf(1, steps), topology: { machines } }
+    await using world = dockerWorld()
+    for (const each of [simWorld, world]) {
+      const { recording, judgement } = await runTrial(each, schedule, reference)
+      expect(of(recording.events, 'reboot.started')[0]).toMatchObject({
+        machine: 'm1',
+        strategy: 'unit',
+        orderedBy: 'job.service',
+      })
+      expect(of(recording.events, 'machine.off')[0]).toMatchObject({ machine: 'm1', why: 'reboot' })
+      expect(of(recording.events, 'boot.good').at(-1)?.machine).toBe('m1')
+      expect([violatedBy(judgement), judgement.assumptions.filter((one) => 'broken' in one)]).toEqual([[], []])
+    }
+  },
+  240_000,
+)
+
+test('what would end systemd leaves the run undecided, and is no fault of the harness', async () => {
+  const started = (unit: string, file: string): Step => ({
+    when: { at: 0 },
+    do: 'start-unit',
+    machine: 'm0',
+    unit,
+    file,
+  })
+  const schedule = scheduleOf(1, [
+    started('forced.service', '[Unit]\nFailureAction=reboot-force\n[Service]\nType=oneshot\nExecStart=/bin/false\n'),
+    started('off.service', '[Service]\nType=oneshot\nExecStart=/usr/bin/systemctl poweroff\n'),
+  ])
+  await using world = dockerWorld()
+  const { judgement } = await runTrial(world, schedule, reference)
+  expect(judgement.verdict).toBe('undecided')
+  expect(judgement.invariants.find(({ id }) => id === 'steady-state')?.verdict).toMatchObject({
+    why: expect.stringMatching(/(?:, which no trial plays.*){2}/s),
+  })
+}, 180_000)
 
 test('a unit that fails says why, in the words of whoever refused', async () => {
   const service = (command: string): string => `[Service]\nExecStart=${command}\n`

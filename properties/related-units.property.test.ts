@@ -1,5 +1,4 @@
-// What a run says of people's units that have to do with each other, or with their machine: what systemd does by their files is
-// not blamed on fleet, and what no trial plays is no pass.
+// What a run says of people's units that have to do with each other: what systemd does by their files is not blamed on fleet.
 
 import { expect, test } from '@jest/globals'
 import { runTrialNow } from '../src/harness/trial.ts'
@@ -57,19 +56,6 @@ test.each(['StopWhenUnneeded=yes', 'RefuseManualStart=yes'])('one with %s runs f
 test('a unit that refuses its stop is told as the reason', () => {
   const said = objections(start('web.service', 'RefuseManualStop=yes'), order('stop', 'web.service', 2 * MINUTE))
   expect(said).toContainEqual(expect.stringMatching(/^fleet-settles: .*with RefuseManualStop=yes/))
-})
-
-test.each([
-  ['', 'Type=oneshot\nExecStart=/usr/bin/systemctl reboot', /may take app-1 down .*\(systemctl reboot\)/],
-  ['SuccessAction=reboot', 'Type=oneshot\nExecStart=/bin/sleep 1', /takes app-1 down .*\(SuccessAction=reboot\)/],
-  ['FailureAction=reboot', `${RUNS} --exit 1 --after-ms 100000\nRestart=always`, /\(FailureAction=reboot\)/],
-  ['StartLimitAction=reboot', 'ExecStart=/bin/false\nRestart=always', /\(StartLimitAction=reboot\)/],
-])('a reboot past the lock is no pass: %s %j', (about, service, why) => {
-  expect(objections(start('job.service', about, service))).toEqual(undecided(why))
-})
-
-test.each(['FailureAction', 'SuccessAction', 'StartLimitAction'])('%s= that does not come about is none', (name) => {
-  expect(objections(start('web.service', `${name}=reboot`))).toEqual([])
 })
 
 test.each([

@@ -38,8 +38,10 @@ test.each([
     'Unit',
     'FailureAction',
     'reboot',
-    [/^FailureAction=reboot takes the machine down without the lock when the unit fails/],
+    [/^FailureAction=reboot takes the machine down without the lock when the unit fails$/],
   ],
+  ['Unit', 'FailureAction', 'reboot-force', [/when the unit fails: no trial plays that$/]],
+  ['Service', 'ExecStart', '/usr/bin/flock /run/lock/a reboot', [/when the unit runs: only containers can tell/]],
   ['Service', 'ExecStart', '/bin/systemctl restart db@%i', []],
   [
     'Service',

@@ -3,6 +3,7 @@
 
 import { doubtsOf } from '../fleet/ctl/check.ts'
 import { isOnEveryMachine } from '../fleet/manager/read/machine-units.ts'
+import { type MachineOrder, machineOrdersOf } from '../fleet/manager/read/machine-orders.ts'
 import { ordersOf } from '../fleet/manager/read/orders.ts'
 import { passedOverBySystemd } from '../fleet/manager/read/passed-over.ts'
 import { Settings } from '../fleet/manager/read/settings.ts'
@@ -44,17 +45,23 @@ export const doubtsOfUnit = (unit: string, options: readonly UnitOption[]): read
   ...ofOrders(unit, options),
 ]
 
+const PLAYED: Readonly<Record<MachineOrder['kind'], string>> = {
+  reboot: '',
+  'guarded reboot': ': only containers can tell whether it comes to that',
+  other: ': no trial plays that',
+}
+
 /** Those that the unit gives, and those that it does not take. */
 function ofOrders(name: string, options: readonly UnitOption[]): readonly string[] {
-  const { toMachine, toUnits } = ordersOf({ name: name.replace('@.', '@1.'), options })
+  const unit = { name: name.replace('@.', '@1.'), options }
   // the simulation has only fleet's units, and reloads none
-  const matter = toUnits.filter(
+  const matter = ordersOf(unit).filter(
     ({ verb, units }) =>
       verb.includes('reload') || (verb !== 'start' && units?.some(isOnEveryMachine)) || units === undefined,
   )
   return [
-    ...toMachine.map(
-      ({ says, when }) => `${says} takes the machine down without the lock when the unit ${when}: no trial plays that`,
+    ...machineOrdersOf(unit).map(
+      ({ says, when, kind }) => `${says} takes the machine down without the lock when the unit ${when}${PLAYED[kind]}`,
     ),
     ...(new Settings(options).flag('Unit', 'RefuseManualStop')
       ? ['with RefuseManualStop= fleet cannot stop the unit']

@@ -105,6 +105,8 @@ export type MachineFact =
       readonly group: string
       readonly strategy: string
       readonly revision: number | null
+      /** Which unit, where the strategy is `unit` and that is known. */
+      readonly orderedBy?: string
     }
   /** The host left the machine waiting for a processor for so much of the time before. */
   | {

@@ -62,6 +62,7 @@ export const factSchema: z.ZodType<Fact> = z.discriminatedUnion('kind', [
     group: z.string(),
     strategy: z.string(),
     revision: count.nullable(),
+    orderedBy: z.string().exactOptional(),
   }),
   z.looseObject({
     kind: z.literal('program.crashed'),

@@ -2,6 +2,7 @@
 
 import type { FleetConfig } from '../fleet/config.ts'
 import { ANSWERS_WITHIN_MS, FleetHandle } from '../fleet/fleetd.ts'
+import type { ManagerConfig } from '../fleet/manager/manager.ts'
 import { queueJob } from '../fleet/manager/processes.ts'
 import type { Program } from '../runtime/operation.ts'
 import type { Json } from '../runtime/wire.ts'
@@ -35,9 +36,14 @@ export function* tryStart({ fleet }: Pick<MachineContext, 'fleet'>): Program<Ans
   return { says: queued.kind === 'ok' ? 'starts units' : { error: queued.reason } }
 }
 
-export function fleetHandle(context: MachineContext, platform: Pick<Platform, 'fleet'>): FleetHandle | undefined {
+export function fleetHandle(
+  context: MachineContext,
+  platform: Pick<Platform, 'fleet'>,
+  reboot: NonNullable<ManagerConfig['reboot']>,
+): FleetHandle | undefined {
   const config = fleetConfig(context)
   if (config === undefined) return undefined
-  if (context.openUnits === undefined) throw new Error(`${context.spec.id} runs fleet, and has nothing that runs units`)
-  return new FleetHandle(config, platform.fleet, context.openUnits)
+  const { openUnits } = context
+  if (openUnits === undefined) throw new Error(`${context.spec.id} runs fleet, and has nothing that runs units`)
+  return new FleetHandle(config, platform.fleet, (given) => openUnits({ ...given, reboot }))
 }

@@ -23,8 +23,13 @@ export class Init {
 
   /** Has the machine reboot, or go off for good. Only the first such request counts. It does not return. */
   *takeDown(to: Down): Program<void> {
-    yield* send(this.#orders, this.decide(to))
+    yield* this.order(to)
     yield* sleep(Infinity)
+  }
+
+  /** The same for one who has to go on meanwhile, as the unit manager has. */
+  *order(to: Down): Program<void> {
+    yield* send(this.#orders, this.decide(to))
   }
 
   /** Waits until the machine is to be taken down, stops what runs on it, and hands over to the firmware. */

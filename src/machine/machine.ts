@@ -18,7 +18,7 @@ import { inFlightMs } from './tuning.ts'
 import { Init } from './init.ts'
 import { OwnLockWrites } from './own-lock-writes.ts'
 import type { Daemon, MachineContext, Platform } from './platform.ts'
-import { BY_OPERATOR, halt, reboot, reset, WILL_REBOOT } from './reboot.ts'
+import { BY_OPERATOR, halt, reboot, rebootForUnit, reset, WILL_REBOOT } from './reboot.ts'
 import { startRelease } from './release.ts'
 import { Supervisor } from './supervisor.ts'
 import { strategyOf } from './topology.ts'
@@ -63,7 +63,8 @@ class Machine {
     const underway = new InFlightRequests()
     const soak = { overIn: new Set<string>() }
     const writes = new OwnLockWrites(context.spec.id)
-    this.#context = { ...context, underway, soak, init: this.#init, fleet: fleetHandle(context, platform) }
+    const fleet = fleetHandle(context, platform, (unit) => rebootForUnit(this.#context, unit))
+    this.#context = { ...context, underway, soak, init: this.#init, fleet }
     this.#delivered = context.spec
     this.#platform = platform
     this.#daemons = {

@@ -66,6 +66,8 @@ function wordsFor(event: Event): string {
     case 'call.repeated':
       return `${event.machine} has made the same call ${event.times} times within ${event.withinMs} ms: ${event.call}`
     case 'reboot.started':
+      if (event.strategy === 'unit')
+        return `${event.machine} begins to reboot (ordered by ${event.orderedBy ?? 'a unit'}, without a lock)`
       // a FleetLock server names no revision, so the event does not tell whether the machine has a slot
       if (event.strategy === 'fleetlock' && event.revision === null)
         return `${event.machine} begins to reboot (fleetlock)`

@@ -88,6 +88,8 @@ export interface ManagerConfig {
   readonly files: MachineFiles
   /** Its image is somebody's own, and may bring any unit. */
   readonly hasOwnUnits?: boolean
+  /** Begins a reboot that a unit has ordered, and returns. `unit`: which one, where that is known. Absent: nothing comes of it. */
+  readonly reboot?: (unit: UnitName | undefined) => Program<void>
 }
 
 /** A world opens it: its machines have their files already, and a real one has a systemd. */

@@ -18,6 +18,12 @@ export interface SystemctlCall {
   readonly done: (failure?: string) => void
 }
 
+/** `systemctl reboot`, or a command that comes to the same. */
+export interface RebootCall extends Pick<SystemctlCall, 'done'> {
+  readonly verb: 'reboot'
+  readonly by: UnitName
+}
+
 export class Systemctl {
   readonly #manager: Pick<UnitManager, 'start' | 'stop'>
   readonly #jobs: Jobs

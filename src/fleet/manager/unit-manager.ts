@@ -15,12 +15,13 @@ import { LoadedUnit } from './loaded-unit.ts'
 import type { ManagedUnit, ManagerConfig, RunningManager, Until } from './manager.ts'
 import { queueJob } from './processes.ts'
 import { refusedByFile, START_REFUSED } from './read/by-dependency.ts'
+import { machineOrdersOf, type Occasion } from './read/machine-orders.ts'
 import { type ReadFile, readFile } from './read/read-file.ts'
-import { Systemctl, type SystemctlCall } from './systemctl.ts'
+import { type RebootCall, Systemctl, type SystemctlCall } from './systemctl.ts'
 
 export interface ModelManager extends RunningManager {
   /** Takes what one of the machine's own programs asks. */
-  readonly systemctl: (call: SystemctlCall) => Program<void>
+  readonly systemctl: (call: SystemctlCall | RebootCall) => Program<void>
 }
 
 export const openUnitManager = (config: ManagerConfig): ModelManager => new Manager(config)
@@ -132,9 +133,13 @@ class Manager implements ModelManager {
     return DONE
   }
 
-  systemctl(call: SystemctlCall): Program<void> {
+  *systemctl(call: SystemctlCall | RebootCall): Program<void> {
+    if (call.verb === 'reboot') {
+      yield* this.#came(this.#units.get(call.by), 'runs')
+      return call.done()
+    }
     this.#systemctl ??= new Systemctl(this, this.#jobs, (name) => this.#ordered(name))
-    return this.#systemctl.take(call)
+    yield* this.#systemctl.take(call)
   }
 
   holdBack(units: ReadonlySet<UnitName>): void {
@@ -171,6 +176,7 @@ class Manager implements ModelManager {
       rested: () => this.#rested(unit),
       failed: (result, says) => recorded({ kind: 'unit.failed', machine, unit: name, result, says }),
       trigger: (other) => this.#trigger(other),
+      came: (occasion) => this.#came(unit, occasion),
       restart: () => this.#jobs.restart(name),
       isNamed: () => this.#jobs.isNamed(name),
       isToStop: () => this.#jobs.isToStop(name),
@@ -180,6 +186,14 @@ class Manager implements ModelManager {
       subscribe: (mailbox) => void this.subscribe(mailbox),
     })
     return unit
+  }
+
+  /** Has the machine reboot if the unit's file says so for this occasion, and no guess is needed to know that. */
+  *#came(unit: LoadedUnit | undefined, occasion: Occasion): Program<void> {
+    const { reboot } = this.#config
+    if (!unit || !reboot) return
+    const orders = machineOrdersOf({ name: unit.name, options: unit.file.options })
+    if (orders.some(({ when, kind }) => when === occasion && kind === 'reboot')) yield* reboot(unit.name)
   }
 
   *#put(unit: LoadedUnit): Program<void> {

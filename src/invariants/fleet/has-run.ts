@@ -119,7 +119,11 @@ function withItsStop(view: View, time: ActiveTime): ActiveTime {
 const downsOf = timelinesOf('unit.down', ({ unit }) => unit)
 
 /** Whether the unit ended although it was still to run there and its machine neither went down nor lost the store. */
-function endedByItself(view: View, { from: { unit, machine, hash, at }, end }: ActiveTime): boolean {
+function endedByItself(view: View, time: ActiveTime): boolean {
+  const {
+    from: { unit, machine, hash, at },
+    end,
+  } = time
   if (end?.kind !== 'unit.state') return false
   if ([...fencedOf(view, machine).between(at, end.at)].some(({ units }) => units.includes(unit))) return false
   const isWanted = registryDuring(view, end.at, end.at).every(({ jobs, machines }) => {
@@ -130,13 +134,14 @@ function endedByItself(view: View, { from: { unit, machine, hash, at }, end }: A
     if (there !== undefined && !hasItsMetadata(requirements, there.metadata)) return false
     return job.target === machine || requirements.global
   })
-  return isWanted && !isTakenDown(view, end)
+  return isWanted && !isTakenDown(view, time, end)
 }
 
-/** A machine that reboots or is shut down stops its units, and nobody else wanted that. */
-function isTakenDown(view: View, { machine, at }: EventOf<'unit.state'>): boolean {
-  const reboots = rebootsOn(view).get(machine)?.around(at)
-  return reboots?.next().done === false || isLeaving(view, shutdownsOf(view, machine).firstFrom(at), at)
+/** A machine that reboots or is shut down stops its units, and nobody else wanted that. Not so where the unit's own exit has caused the reboot. */
+function isTakenDown(view: View, time: ActiveTime, { unit, machine, at }: EventOf<'unit.state'>): boolean {
+  const [reboot] = rebootsOn(view).get(machine)?.around(at) ?? []
+  if (reboot !== undefined) return reboot.started.orderedBy !== unit || !hasExited(view, time)
+  return isLeaving(view, shutdownsOf(view, machine).firstFrom(at), at)
 }
 
 const rebootsOn = memoised((view): ReadonlyMap<MachineId | undefined, Spans<Reboot>> => {

@@ -1,10 +1,12 @@
-// A unit may reboot its machine, past the lock. No world plays that, so a run in which it would have happened shows nothing.
+// A unit may take its machine down, past the lock. A run in which that was due and was not played shows nothing, nor does
+// one in which a machine never stayed up.
 
-import { type MachineOrder, ordersOf } from '../../fleet/manager/read/orders.ts'
-import type { EventOf } from '../../history/event.ts'
+import { machineOrdersOf, type Occasion } from '../../fleet/manager/read/machine-orders.ts'
+import type { EventOf, MachineId } from '../../history/event.ts'
+import { BY_UNIT } from '../../machine/reboot.ts'
 import { clock } from '../history/clock.ts'
 import { eventsOf } from '../history/kinds.ts'
-import type { View } from '../history/view.ts'
+import type { Reboot, View } from '../history/view.ts'
 import { failedOn, placeOf, statesOn } from './by-subject.ts'
 import { isFailure } from './has-run.ts'
 import { everyUnitOf } from './registry-history.ts'
@@ -12,23 +14,44 @@ import { isAtRest } from './shown-units.ts'
 
 type State = EventOf<'unit.state'>
 
-/** Half a sentence for each unit that has, or would have. */
-export function ownReboots(view: View): readonly string[] {
+/** Half a sentence for each unit that would have. */
+export function unplayedReboots(view: View): readonly string[] {
   const said = new Map<string, string>()
   for (const unit of everyUnitOf(view)) {
-    for (const { says, when } of ordersOf(unit).toMachine) {
+    for (const { says, when, kind } of machineOrdersOf(unit)) {
+      if (kind === 'reboot' || (kind === 'guarded reboot' && hasRebooted(view, unit.name))) continue
       const state = eventsOf(view, 'unit.state').find(
         (each) => each.unit === unit.name && each.hash === unit.hash && SHOWS[when](view, each),
       )
       if (state === undefined || said.has(unit.name)) continue
-      const what = `${when === 'runs' ? 'may take' : 'takes'} ${state.machine} down at ${clock(state.at)}`
-      said.set(unit.name, `${unit.name} ${what} without the lock (${says}), which no trial plays`)
+      const what = `${kind === 'other' && when !== 'runs' ? 'takes' : 'may take'} ${state.machine} down at ${clock(state.at)}`
+      said.set(unit.name, `${unit.name} ${what} without the lock (${says}), ${WHY_NOT[kind]}`)
     }
   }
   return [...said.values()]
 }
 
-const SHOWS: Readonly<Record<MachineOrder['when'], (view: View, state: State) => boolean>> = {
+/** Half a sentence for each unit that has rebooted a machine twice with no good boot between. */
+export function rebootLoops(view: View): readonly string[] {
+  const said = new Map<string, string>()
+  const last = new Map<MachineId, Reboot>()
+  for (const reboot of view.reboots) {
+    const { machine, started, ended } = reboot
+    if (started.strategy !== BY_UNIT) continue
+    const [before, unit] = [last.get(machine), started.orderedBy ?? 'a unit']
+    if (before && before.ended === ended && !said.has(unit))
+      said.set(unit, `${unit} reboots ${machine} again and again, before its boot is good`)
+    last.set(machine, reboot)
+  }
+  return [...said.values()]
+}
+
+const WHY_NOT = { 'guarded reboot': 'which this run has not tried', other: 'which no trial plays' } as const
+
+const hasRebooted = (view: View, unit: string): boolean =>
+  view.reboots.some(({ started }) => started.orderedBy === unit)
+
+const SHOWS: Readonly<Record<Occasion, (view: View, state: State) => boolean>> = {
   runs: (_, state) => !isAtRest(state) || isFailure(state),
   fails: (_, state) => isFailure(state),
   ends: (view, state) =>

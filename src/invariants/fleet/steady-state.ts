@@ -7,7 +7,7 @@ import { isTriggered, ranFrom, START_MS } from './has-run.ts'
 import { held, type Invariant, undecided } from '../invariant.ts'
 import { eventsAmong, eventsOf } from '../history/kinds.ts'
 import { leftDown } from './left-down.ts'
-import { ownReboots } from './own-reboots.ts'
+import { rebootLoops, unplayedReboots } from './own-reboots.ts'
 import { failingTrigger, loneTrigger } from './triggers.ts'
 import { clock } from '../history/clock.ts'
 import { changesOf, registryDuring, registryOf } from './registry-history.ts'
@@ -35,7 +35,12 @@ export const steadyState: Invariant = {
     const homeless = new Set(started.filter(({ name }) => isUnplaceable(view, name)))
     const isExcused = (each: Started): boolean => homeless.has(each) && !fitsNoCluster(view, each.unit)
     const counted = homeless.size === started.length ? started : started.filter((each) => !isExcused(each))
-    const missing = [...ownReboots(view), ...refused(view), ...counted.flatMap((unit) => whatIsMissing(view, unit))]
+    const missing = [
+      ...rebootLoops(view),
+      ...unplayedReboots(view),
+      ...refused(view),
+      ...counted.flatMap((unit) => whatIsMissing(view, unit)),
+    ]
     if (missing.length === 0) missing.push(...nothingLeft(view, started))
     return missing.length === 0 ? held(counted.length) : undecided(inShort(missing))
   },

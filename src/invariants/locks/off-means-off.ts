@@ -1,5 +1,5 @@
 import type { EventOf, MachineId } from '../../history/event.ts'
-import { BY_OPERATOR } from '../../machine/reboot.ts'
+import { isByItself } from '../../machine/reboot.ts'
 import { clock } from '../history/clock.ts'
 import { eventsAmong } from '../history/kinds.ts'
 import { each, type Invariant } from '../invariant.ts'
@@ -23,7 +23,7 @@ export const offMeansOff: Invariant = {
         else off.delete(machine)
       }
       if (!off.has(machine)) continue
-      const by = event.kind === 'reboot.started' && event.strategy !== BY_OPERATOR ? event : undefined
+      const by = event.kind === 'reboot.started' && isByItself(event) ? event : undefined
       reboots.set(machine, reboots.get(machine) ?? by)
     }
     return each(reboots, ([machine, reboot]) =>

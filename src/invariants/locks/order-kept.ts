@@ -1,5 +1,5 @@
 import type { EventOf } from '../../history/event.ts'
-import { BY_OPERATOR } from '../../machine/reboot.ts'
+import { isByItself } from '../../machine/reboot.ts'
 import { machineOf } from '../../machine/topology.ts'
 import { clock } from '../history/clock.ts'
 import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
@@ -16,7 +16,7 @@ export const orderKept: Invariant = {
   judge(view) {
     const ordered = view.reboots.flatMap(({ machine, started }) => {
       const spec = machineOf(view.topology, machine)
-      if (spec?.after === undefined || started.strategy === BY_OPERATOR) return []
+      if (spec?.after === undefined || !isByItself(started)) return []
       const version = pendingRelease(view, machine, started.at - (hasOtherReason(view, started) ? CLOCK_SLACK_MS : 0))
       // another one may have been there when it asked who runs that, which may take a call
       const before = pendingRelease(view, machine, started.at - view.tuning.callTimeoutMs)

@@ -1,7 +1,7 @@
 // Which voluntary reboots overlap. Once an operator has freed a machine's slot its reboot does not count: the operator
 // allowed others to reboot meanwhile.
 
-import { BY_OPERATOR } from '../../machine/reboot.ts'
+import { BY_OPERATOR, BY_UNIT } from '../../machine/reboot.ts'
 import { clock } from '../history/clock.ts'
 import { explanations } from './explain.ts'
 import { eventsOf } from '../history/kinds.ts'
@@ -88,6 +88,9 @@ const MOST_NAMED = 5
 
 /** `m0 (since 00:41.2) and m1 (since 00:43.0)`; of many the first few. */
 export function sinceWhen(reboots: readonly Reboot[]): string {
-  const named = reboots.slice(0, MOST_NAMED).map(({ machine, started }) => `${machine} (since ${clock(started.at)})`)
+  const named = reboots.slice(0, MOST_NAMED).map(({ machine, started }) => {
+    const by = started.strategy === BY_UNIT ? `, ordered by ${started.orderedBy ?? 'a unit'} without the lock` : ''
+    return `${machine} (since ${clock(started.at)}${by})`
+  })
   return [...named, ...(reboots.length > MOST_NAMED ? [`${reboots.length - MOST_NAMED} more`] : [])].join(' and ')
 }

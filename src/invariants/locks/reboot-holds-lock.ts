@@ -1,4 +1,5 @@
 import { semaphoreKey } from '../../locksmith/semaphore.ts'
+import { isByItself } from '../../machine/reboot.ts'
 import { machineOf } from '../../machine/topology.ts'
 import { type Invariant, each } from '../invariant.ts'
 import { clock } from '../history/clock.ts'
@@ -23,7 +24,7 @@ export const rebootHoldsLock: Invariant = {
   cases: 'reboot',
   judge(view) {
     return each(
-      view.reboots.filter((reboot) => needsLock(reboot) || toldToLock(view, reboot)),
+      view.reboots.filter((reboot) => needsLock(reboot) || (isByItself(reboot.started) && toldToLock(view, reboot))),
       (reboot) => {
         const why = needsLock(reboot) ? notHolding(view, reboot) : byOldStrategy(view, reboot)
         if (why === undefined) return undefined

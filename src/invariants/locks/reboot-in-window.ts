@@ -1,4 +1,4 @@
-import { BY_OPERATOR } from '../../machine/reboot.ts'
+import { isByItself } from '../../machine/reboot.ts'
 import { hasHours } from '../../machine/window.ts'
 import { inForce } from '../history/configurations.ts'
 import { each, type Invariant } from '../invariant.ts'
@@ -14,7 +14,7 @@ export const rebootInWindow: Invariant = {
     const specs = new Map(view.topology.machines.map((spec) => [spec.id, spec]))
     const windowed = view.reboots.flatMap(({ machine, started }) => {
       const spec = specs.get(machine)
-      if (spec === undefined || started.strategy === BY_OPERATOR) return []
+      if (spec === undefined || !isByItself(started)) return []
       const hours = inForce(view, spec, started.at)
       return hasHours(hours) ? [{ machine, started, spec, hours }] : []
     })

@@ -1,3 +1,7 @@
+import { BY_UNIT } from '../../machine/reboot.ts'
+import { machineOf } from '../../machine/topology.ts'
+import { inForce } from '../history/configurations.ts'
+import { strategyMeant } from '../rules/strategy.ts'
 import { type Invariant, each } from '../invariant.ts'
 import { memoised } from '../history/memo.ts'
 import { evidenceOf, sinceWhen, needsLock, underWay } from './overlap.ts'
@@ -11,7 +15,8 @@ export const rebootLimit: Invariant = {
   nature: 'safety',
   cases: 'reboot',
   judge(view) {
-    return each(view.reboots.filter(needsLock), (reboot) => {
+    const limited = view.reboots.filter((reboot) => needsLock(reboot) || passesLock(view, reboot))
+    return each(limited, (reboot) => {
       const together = underWay(view, reboot).filter((other) => other.group === reboot.group)
       const limit = limitFor(view, reboot, together)
       if (together.length <= limit) return undefined
@@ -22,6 +27,12 @@ export const rebootLimit: Invariant = {
       }
     })
   },
+}
+
+/** A unit has ordered it, on a machine that would have taken the lock. */
+function passesLock(view: View, { machine, started }: Reboot): boolean {
+  const spec = started.strategy === BY_UNIT ? machineOf(view.topology, machine) : undefined
+  return spec !== undefined && ['etcd-lock', 'fleetlock'].includes(strategyMeant(inForce(view, spec, started.at)))
 }
 
 /**

@@ -1,4 +1,4 @@
-import { BY_OPERATOR } from '../../machine/reboot.ts'
+import { isByItself } from '../../machine/reboot.ts'
 import { appliedOf } from '../history/applied.ts'
 import { clock } from '../history/clock.ts'
 import { eventsAmong, eventsOf } from '../history/kinds.ts'
@@ -35,7 +35,7 @@ function* begunIn(view: View): Generator<Begun> {
     if (kind === 'update.installed') installed.add(source)
     else if (kind === 'reboot.asked') {
       if (event.by === undefined || installed.has(source)) asked.add(source)
-    } else if (event.strategy !== BY_OPERATOR) {
+    } else if (isByItself(event)) {
       const lacks = installed.has(source)
         ? 'neither its update engine nor anybody else'
         : 'no update was installed and nobody'

@@ -2,7 +2,7 @@
 
 import type { MachineId } from '../../history/event.ts'
 import { durationToStart } from '../../locksmith/window.ts'
-import { BY_OPERATOR } from '../../machine/reboot.ts'
+import { isByItself } from '../../machine/reboot.ts'
 import type { MachineSpec } from '../../machine/topology.ts'
 import { hasHours, startOf } from '../../machine/window.ts'
 import { configurationsOf, inForce } from '../history/configurations.ts'
@@ -39,5 +39,5 @@ function wasOpen(view: View, spec: MachineSpec, since: number): boolean {
   const window = windowIn(view, spec)
   if (window === undefined || durationToStart(window, startOf(view.startsAt) + since) <= view.endedAt - since)
     return true
-  return view.reboots.some(({ machine, started }) => machine === spec.id && started.strategy !== BY_OPERATOR)
+  return view.reboots.some(({ machine, started }) => machine === spec.id && isByItself(started))
 }

@@ -43,8 +43,7 @@ const ANY = '*'
 export const isAmong = (led: ReadonlySet<UnitName>, name: UnitName): boolean => led.has(name) || led.has(ANY)
 
 /** Those that it names to `systemctl`. */
-export const orderedBy = (unit: Unit): readonly UnitName[] =>
-  ordersOf(unit).toUnits.flatMap((order) => order.units ?? ANY)
+export const orderedBy = (unit: Unit): readonly UnitName[] => ordersOf(unit).flatMap((order) => order.units ?? ANY)
 
 export const stopsWhenUnneeded = ({ options }: Unit): boolean =>
   options.some(({ name }) => name === 'StopWhenUnneeded') &&

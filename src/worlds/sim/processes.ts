@@ -2,7 +2,7 @@
 // they promise: worlds/contracts/processes.ts.
 
 import type { Answering, Command, Exit, ProcessId, ProcessRequest } from '../../fleet/manager/processes.ts'
-import type { SystemctlCall } from '../../fleet/manager/systemctl.ts'
+import type { RebootCall, SystemctlCall } from '../../fleet/manager/systemctl.ts'
 import type { UnitName } from '../../fleet/unit.ts'
 import type { Port, Reply } from '../../runtime/host.ts'
 import { fail, ok } from '../../runtime/operation.ts'
@@ -79,7 +79,7 @@ export class SimProcesses {
   /** Why no unit can be started; undefined: they can. It survives power cuts. */
   refusal: string | undefined
   /** Hands what `systemctl` asks to the unit manager of this boot. Without one there is nothing to do. */
-  systemctl = (call: SystemctlCall): void => call.done()
+  systemctl = (call: SystemctlCall | RebootCall): void => call.done()
   /** Counts all that were ever started: no id is used twice. */
   #started = 0
 

@@ -1,7 +1,8 @@
-// The commands that a line of a unit may run on its machine, whatever stands before them: a wrapper, a shell, a condition.
+// The commands that a unit may run on its machine, whatever stands before them: a wrapper, a shell, a condition.
 
 import { BadSetting, commandLines } from './command-line.ts'
-import type { Expand } from './specifiers.ts'
+import type { Unit } from '../../unit.ts'
+import { type Expand, specifiersOf } from './specifiers.ts'
 import { wrappingOf } from './wrappers.ts'
 
 /** From its program on, which is without its folder. */
@@ -20,7 +21,19 @@ const TOKEN = /(?:"[^"]*"|'[^']*'|[^\s"';&|()`]+)+|([;&|()`\n])/g
 
 const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
 
-export function commandsIn(line: string, expand: Expand): readonly Command[] {
+/** Options of `systemctl` whose value is the next word. */
+const WITH_VALUE = /^(?:-s|--signal|--kill-whom?|--job-mode|--message)$/
+
+export const withoutOptions = (args: readonly string[]): readonly string[] =>
+  args.filter((word, i) => !word.startsWith('-') && !WITH_VALUE.test(args[i - 1] ?? ''))
+
+/** But for those of a reload, which fleet never asks for. */
+export const commandsOf = ({ name, options }: Pick<Unit, 'name' | 'options'>): readonly Command[] =>
+  options
+    .filter((each) => each.section === 'Service' && each.name.startsWith('Exec') && each.name !== 'ExecReload')
+    .flatMap(({ value }) => commandsIn(value, specifiersOf(name, {})))
+
+function commandsIn(line: string, expand: Expand): readonly Command[] {
   try {
     // what only a machine can expand stands for itself
     return commandLines(line, (word) => expand(word) ?? word).flatMap(({ argv }) => run(argv))

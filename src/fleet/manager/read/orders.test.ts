@@ -18,35 +18,12 @@ test.each([
   ['/bin/systemctl restart ${UNIT}', undefined],
   ["/bin/systemctl stop 'web@*'", undefined],
 ])('%s is an order to %j', (line, units) => {
-  expect(ordersIn(`[Service]\nExecStart=${line}`)).toMatchObject({ toUnits: [{ units }], toMachine: [] })
+  expect(ordersIn(`[Service]\nExecStart=${line}`)).toMatchObject([{ units }])
 })
 
 test.each([
-  ['[Service]\nExecStart=/sbin/reboot', 'reboot', 'runs'],
-  ['[Service]\nExecStopPost=-/usr/bin/systemctl --force reboot', 'systemctl --force reboot', 'runs'],
-  ['[Service]\nExecStart=/bin/sh -c "test -e /run/stale && shutdown -r now"', 'shutdown -r now', 'runs'],
-  ['[Service]\nExecStart=/usr/bin/systemd-run --on-active=5 /sbin/reboot', 'reboot', 'runs'],
-  ['[Service]\nExecStart=/usr/bin/flock /run/job.lock -c "sync; /sbin/reboot"', 'reboot', 'runs'],
-  ['[Unit]\nFailureAction=reboot-force', 'FailureAction=reboot-force', 'fails'],
-  ['[Unit]\nSuccessAction=poweroff', 'SuccessAction=poweroff', 'ends'],
-  ['[Service]\nStartLimitAction=reboot', 'StartLimitAction=reboot', 'is at its start limit'],
-])('%j takes its machine down', (text, says, when) => {
-  expect(ordersIn(text)).toEqual({ toUnits: [], toMachine: [{ says, when }] })
-})
-
-test.each([
-  '[Service]\nExecStart=/bin/echo reboot',
-  '[Service]\nExecStart=/bin/echo "first; reboot"',
-  `[Service]\nExecStart=/bin/sh -c 'logger "stale (reboot later)"'`,
-  `[Service]\nExecStart=/usr/bin/docker exec box sh -c 'sync; reboot'`,
-  '[Service]\nExecStop=/usr/bin/docker exec redis redis-cli shutdown',
-  '[Service]\nExecStop=/opt/tomcat/bin/shutdown.sh',
-  '[Service]\nExecStart=/usr/bin/docker exec box systemctl restart web',
-  '[Service]\nExecStart=/usr/bin/locksmithctl reboot',
-  '[Service]\nExecStart=/sbin/shutdown -c',
-  '[Service]\nExecStartPre=/usr/bin/systemctl is-active web',
-  '[Service]\nExecReload=/usr/bin/systemctl kill web',
-  '[Unit]\nFailureAction=reboot\nFailureAction=none',
-  '[Unit]\nDescription=reboot',
-  '[Service]\nExecStart=/sbin/reboot "unclosed',
-])('%j gives no order', (text) => expect(ordersIn(text)).toEqual({ toUnits: [], toMachine: [] }))
+  'ExecStart=/usr/bin/docker exec box systemctl restart web',
+  'ExecStartPre=/usr/bin/systemctl is-active web',
+  'ExecReload=/usr/bin/systemctl kill web',
+  'ExecStart=/usr/bin/systemctl start reboot.target',
+])('%j gives no order to units', (text) => expect(ordersIn(`[Service]\n${text}`)).toEqual([]))

@@ -106,6 +106,8 @@ export class ServiceUnit implements UnitRun {
       if (result === 'success' && !this.#unit.around.isNamed()) this.#limit = new StartLimit()
       if (result === 'success') yield* this.#enter('inactive', 'dead')
       else yield* this.#enter('failed', 'failed')
+      if (result !== 'success' && this.isAtStartLimit) yield* this.#unit.around.came('is at its start limit')
+      yield* this.#unit.around.came(result === 'success' ? 'ends' : 'fails')
       yield* this.#unit.around.rested()
     }
   }
@@ -138,6 +140,7 @@ export class ServiceUnit implements UnitRun {
         if (this.#unit.stopAsked || around.isToStop() || !restartsAfter(this.#service, result, this.#mainExit))
           return result
         yield* this.#enter('activating', 'auto-restart')
+        yield* around.came(result === 'success' ? 'ends' : 'fails') // systemd passes through that state on the way here
         yield* changes.until(() => this.#unit.stopAsked, (yield* now()) + this.#service.restartMs)
         if (this.#unit.stopAsked || around.isToStop()) return 'success'
         if (around.isNamed()) return yield* this.#restartWithOthers()

@@ -4,6 +4,7 @@ import type { Mailbox } from '../../../runtime/mailbox.ts'
 import type { Outcome, Program } from '../../../runtime/operation.ts'
 import type { UnitName } from '../../unit.ts'
 import type { MachineFiles, SystemdState } from '../manager.ts'
+import type { Occasion } from '../read/machine-orders.ts'
 
 /** What the manager gives to a unit's run: its settings, and callbacks for what happens to it. */
 export interface RunContext<Definition> {
@@ -19,6 +20,8 @@ export interface RunContext<Definition> {
   readonly rested: () => Program<void>
   /** A run of it, or a start, has failed. */
   readonly failed: (result: string, says: string) => Program<void>
+  /** It has come to where its file may have an action for the machine. */
+  readonly came: (occasion: Occasion) => Program<void>
   /** Starts another unit, as a timer does. */
   readonly trigger: (unit: UnitName) => Program<void>
   /** Has it stopped and started again, with the units that go with it. */

@@ -71,7 +71,7 @@ export function programsOf(parts: ProgramParts): Launch {
       if (script) return new ShellRun({ ...options, script }, order, { clock, launch, asked }, place, watcher)
       if (!options.named.has('c') && first !== undefined) return launch({ ...order, argv: [first] }, place, watcher)
     }
-    const ordering = name === 'systemctl' && image === undefined && systemctlRun(argv.slice(1), parts.systemd, watcher)
+    const ordering = image === undefined && systemctlRun(order, parts.systemd, watcher)
     if (ordering) return ordering
     const app = appFor(order, name, parts)
     return app && new AppRun(app, parts, place, watcher)

@@ -3,6 +3,7 @@
 import { rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Answers, ManagedUnit, SystemdState } from '../../../../fleet/manager/manager.ts'
+import { machineOrdersOf } from '../../../../fleet/manager/read/machine-orders.ts'
 import type { ReadFile } from '../../../../fleet/manager/read/read-file.ts'
 import type { UnitName } from '../../../../fleet/unit.ts'
 import { textOf } from '../dbus/values.ts'
@@ -56,12 +57,23 @@ export class LoadedUnit {
   }
 
   put(): void {
-    writeFileSync(join(UNIT_FOLDER, this.name), this.file.text)
+    writeFileSync(join(UNIT_FOLDER, this.name), this.#textOf(this.file))
   }
 
   /** With a condition that is never met. The file has to stay until the unit has stopped, which it says how to do. */
   putUnstartable(): void {
-    writeFileSync(join(UNIT_FOLDER, this.name), `${(this.read ?? this.file).text}\n\n[Unit]\nConditionPathExists=!/\n`)
+    writeFileSync(
+      join(UNIT_FOLDER, this.name),
+      `${this.#textOf(this.read ?? this.file)}\n\n[Unit]\nConditionPathExists=!/\n`,
+    )
+  }
+
+  /** Actions that no trial plays are undone: a forced one would end systemd, and the run with it. */
+  #textOf({ text, options }: ReadFile): string {
+    const undone = machineOrdersOf({ name: this.name, options })
+      .filter(({ kind, when }) => kind === 'other' && when !== 'runs')
+      .map(({ says }) => `\n\n[Unit]\n${says.replace(/=.*/, '=none')}\n`)
+    return [text, ...undone].join('')
   }
 
   remove(): void {

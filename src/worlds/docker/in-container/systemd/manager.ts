@@ -4,7 +4,7 @@
 import { mkdirSync } from 'node:fs'
 import { setTimeout as pause } from 'node:timers/promises'
 import { Deadlines } from '../../../../fleet/manager/deadlines.ts'
-import type { Answers, ManagedUnit, RunningManager, Until } from '../../../../fleet/manager/manager.ts'
+import type { Answers, ManagedUnit, ManagerConfig, RunningManager, Until } from '../../../../fleet/manager/manager.ts'
 import { BY_DEPENDENCY } from '../../../../fleet/manager/read/by-dependency.ts'
 import { notFound } from '../../../../fleet/manager/read/not-found.ts'
 import { queueJob } from '../../../../fleet/manager/processes.ts'
@@ -19,10 +19,12 @@ import type { CommandLine } from './container-of.ts'
 import { killContainer } from './engine.ts'
 import { killUnit } from './cgroups.ts'
 import { LoadedUnit, UNIT_FOLDER } from './loaded-unit.ts'
+import { OwnReboots } from './own-reboots.ts'
 
 export interface SystemdManagerOptions extends Pick<ClientOptions, 'systemd' | 'lost'> {
   readonly kernel: Kernel
   readonly observer: UnitObserver
+  readonly reboot?: ManagerConfig['reboot']
 }
 
 /** Gets every change of the units. */
@@ -51,13 +53,15 @@ export class SystemdManager implements RunningManager {
   readonly #units = new Map<UnitName, LoadedUnit>()
   /** Units that were loaded while an older one with the same name is still being unloaded. */
   readonly #next = new Map<UnitName, LoadedUnit>()
-  /** Wakes `run` when the deadlines until which units may run have changed. */
-  readonly #deadlinesChanged = new Mailbox<'changed'>()
+  /** Wakes `run`: the deadlines until which units may run have changed, or a unit has ordered a reboot. */
+  readonly #news = new Mailbox<'deadlines' | { readonly rebootBy: UnitName | undefined }>()
+  readonly #reboots: OwnReboots
   readonly #subscribers: Mailbox<'changed'>[] = []
   #shown: readonly ManagedUnit[] | undefined
 
   constructor(options: SystemdManagerOptions) {
     this.#options = options
+    this.#reboots = new OwnReboots((rebootBy) => options.kernel.deliver(this.#news, { rebootBy }), options.lost)
     this.#client = SystemdClient.connect({
       ...options,
       changed: (unit, properties) => this.#hear(unit, properties),
@@ -68,8 +72,9 @@ export class SystemdManager implements RunningManager {
 
   *run(): Program<void> {
     for (;;) {
-      const { isDue } = yield* this.#deadlines.wait(this.#deadlinesChanged)
+      const { isDue, message } = yield* this.#deadlines.wait(this.#news)
       if (isDue) for (const unit of this.#units.values()) this.#fence(unit)
+      if (typeof message === 'object' && this.#options.reboot) yield* this.#options.reboot(message.rebootBy)
     }
   }
 
@@ -150,7 +155,7 @@ export class SystemdManager implements RunningManager {
       const unit = this.#units.get(name)
       if (unit) this.#fence(unit)
     }
-    yield* send(this.#deadlinesChanged, 'changed')
+    yield* send(this.#news, 'deadlines')
   }
 
   /** Called when it was found out whether a unit answers. */
@@ -194,9 +199,11 @@ export class SystemdManager implements RunningManager {
   #hear(name: UnitName, properties: Properties): void {
     const unit = this.#units.get(name)
     if (!unit) return this.#options.observer.hearOther(name, properties)
+    const before = unit.state
     const changed = unit.hear(properties)
     this.#options.observer.hear(unit, properties)
     if (!changed) return
+    this.#reboots.see(unit, before)
     if (unit.group === undefined && !unit.stopped) void this.#ask(unit)
     this.#fence(unit)
     this.#settle(unit)
@@ -209,7 +216,7 @@ export class SystemdManager implements RunningManager {
 
   #jobEnded(name: UnitName, result: string, job: Job): void {
     const unit = this.#units.get(name)
-    if (!unit) return
+    if (!unit) return this.#reboots.jobEnded(name)
     this.#options.observer.jobEnded(name, result)
     if (unit.job === job) unit.started() // an older job may end after this start was requested
     this.#settle(unit)

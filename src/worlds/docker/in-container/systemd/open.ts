@@ -25,7 +25,7 @@ const CHECK_WITHIN_MS = 2_000
 
 export const openUnits =
   ({ config: { spec, units, epochMs }, boot, kernel, record, systemd }: OpenOptions): OpenManager =>
-  () => {
+  ({ reboot }) => {
     const observer = new UnitRecorder({
       ...{ machine: spec.id, boot, apps: units?.apps ?? {} },
       say: (fact, at) => record(fact, at - epochMs),
@@ -33,6 +33,6 @@ export const openUnits =
       check: async (command) => (await runInside(systemd, ['/bin/sh', '-c', command], CHECK_WITHIN_MS)).status === 0,
       answers: (unit, answers) => manager.answered(unit, answers),
     })
-    const manager = new SystemdManager({ kernel, systemd, observer, lost: abortMachine })
+    const manager = new SystemdManager({ kernel, systemd, observer, reboot, lost: abortMachine })
     return manager
   }

@@ -11,6 +11,7 @@ import { ENGINE_DATA, type PodConfig } from '../config.ts'
 import { abortMachine } from './abort-machine.ts'
 import { engineFiles } from './engine-files.ts'
 import { containersGroup } from './cgroups.ts'
+import { IDLE_TARGETS } from './own-reboots.ts'
 
 /** The process id of `unshare`, whose children are in systemd's PID namespace. */
 export type SystemdHandle = number
@@ -21,9 +22,12 @@ export function startSystemd({ spec, tuning, units }: Pick<PodConfig, 'spec' | '
   const files = {
     ...machineFiles({ host: spec.id, address: address() }),
     ...engineFiles(containersGroup(), units?.pulls),
+    ...IDLE_TARGETS,
   }
   for (const [path, text] of Object.entries(files)) put(path, text)
   put('/etc/systemd/system.conf.d/machine.conf', managerConfig(tuning))
+  // Debian has these names in a package of their own
+  for (const path of ['/sbin/reboot', '/sbin/shutdown']) if (!existsSync(path)) symlinkSync('/bin/systemctl', path)
   // systemd writes to the journal only while that runs, and may be the only one who knows why a unit did not start
   enable('systemd-journald.service')
   // an engine that has containers is started with the boot; any other on first use
