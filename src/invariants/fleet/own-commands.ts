@@ -4,7 +4,9 @@
 import { tiesOf } from '../../fleet/manager/read/ties.ts'
 import type { Unit } from '../../fleet/unit.ts'
 import type { EventOf } from '../../history/event.ts'
+import { BY_UNIT } from '../../machine/reboot.ts'
 import { clock } from '../history/clock.ts'
+import { eventsOf } from '../history/kinds.ts'
 import { type Settling, toleratedMs } from '../history/settling.ts'
 import type { View } from '../history/view.ts'
 import { circleOf } from '../rules/ties.ts'
@@ -29,7 +31,15 @@ export function busyWithItself(view: View, settling: Settling, only?: string): s
       inACircle(view, state, file, settling)
     if (how !== undefined) return `${unit} ${how}`
   }
-  return undefined
+  return only === undefined ? keepsRebooting(view, settling) : undefined
+}
+
+/** More than once while the cluster was to settle, and so late that what is wrong at the end may come of it. */
+function keepsRebooting(view: View, { settle, judged }: Settling): string | undefined {
+  const ordered = eventsOf(view, 'reboot.started').filter(({ strategy, at }) => strategy === BY_UNIT && at >= settle.at)
+  const last = ordered.at(-1)
+  if (last === undefined || ordered.length < 2 || last.at < judged.at - toleratedMs(view)) return undefined
+  return `${last.orderedBy ?? 'a unit'} reboots machines until the run ends`
 }
 
 function forLong(view: View, state: State, file: Unit, { judged }: Settling): string | undefined {
