@@ -3,6 +3,8 @@
 import { expect, test } from '@jest/globals'
 import { runTrialNow } from '../src/harness/trial.ts'
 import { reference } from '../src/machine/reference.ts'
+import { QUICK, QUICK_FLEET } from '../src/machine/tuning.ts'
+import { cluster } from '../src/schedule/arbitrary.ts'
 import { parseSchedule } from '../src/schedule/codec.ts'
 import { simWorld } from '../src/worlds/sim/sim-world.ts'
 
@@ -22,10 +24,10 @@ const hourly = (where: string, timer = '', service = REBOOTS) => [
   order('start', 'job.timer', `[Timer]\nOnCalendar=*:03\n${timer}\n${where}`),
 ]
 
-function tried(steps: readonly object[], app: object = {}, minutes = 5) {
+function tried(steps: readonly object[], app: object = {}, minutes = 5, startsAt?: string) {
   const groups = { etcd: { machines: 1, channel: false }, app: { machines: 3, channel: false, units: {}, ...app } }
   const all = [...steps, { when: { at: minutes * MINUTE }, do: 'wait' }]
-  const schedule = parseSchedule(JSON.stringify({ seatrial: 'cluster', version: 1, groups, steps: all }))
+  const schedule = parseSchedule(JSON.stringify({ seatrial: 'cluster', version: 1, startsAt, groups, steps: all }))
   const { judgement, recording } = runTrialNow(simWorld, schedule, reference)
   const objections = judgement.invariants.flatMap(({ id, verdict }) =>
     verdict.kind === 'holds' ? [] : [[id, verdict.kind === 'violated' ? verdict.violation.says : verdict.why]],
@@ -55,6 +57,17 @@ test.each([[{}], [{ strategy: 'off' }], [{ window: '12:00 1h' }]])(
     })
   },
 )
+
+test.each([
+  ['04:00', [3]],
+  ['Mon 05:00 Europe/Berlin', [3]],
+  ['2027-01-04 04:01', [4]],
+  ['Thu 04:00', []],
+  ['00:03', []],
+])('a timer for %j goes by the calendar of the run', (when, minutes) => {
+  const { reboots } = tried(hourly(ON_ONE, `OnCalendar=\nOnCalendar=${when}`), {}, 5, '2027-01-04T03:57:00Z')
+  expect(reboots.map(({ at }) => Math.floor(at / MINUTE))).toEqual(minutes)
+})
 
 test('RandomizedDelaySec= spreads them over that time', () => {
   const times = tried(hourly(EVERYWHERE, 'RandomizedDelaySec=10min'), {}, 14).reboots.map(({ at }) => at / MINUTE)
@@ -94,6 +107,15 @@ test.each([
 ])('a unit that is stopped in the end has not run by ending with each reboot: %j', (file, why) => {
   const stop = { when: { at: 4 * MINUTE }, do: 'stop-unit', machine: 'app-2', unit: 'job.service' }
   expect(tried([job(`[Unit]\n${file}`), stop]).objections).toEqual({ 'steady-state': expect.stringMatching(why) })
+})
+
+test('fleet is not blamed for a cluster that units keep from coming to rest', () => {
+  const machines = cluster({ both: 3 }).machines.map((each) => ({ ...each, fleet: { metadata: {} } }))
+  const steps = [{ ...order('start', 'job.service', REBOOTS + EVERYWHERE), machine: 'm0' }]
+  const setting = { seed: 1, topology: { machines }, tuning: { ...QUICK, fleet: QUICK_FLEET } }
+  const schedule = parseSchedule(JSON.stringify({ seatrial: 'schedule', version: 1, ...setting, steps }))
+  const { invariants } = runTrialNow(simWorld, schedule, reference).judgement
+  expect(invariants.find(({ id }) => id === 'fleet-settles')?.verdict).toMatchObject({ kind: 'undecided' })
 })
 
 test.each([

@@ -88,6 +88,8 @@ export interface ManagerConfig {
   readonly files: MachineFiles
   /** Its image is somebody's own, and may bring any unit. */
   readonly hasOwnUnits?: boolean
+  /** What the calendar showed when the run began, Unix time in milliseconds; timers go by it. Absent: 0. */
+  readonly startsAt?: number
   /** Begins a reboot that a unit has ordered, and returns. `unit`: which one, where that is known. Absent: nothing comes of it. */
   readonly reboot?: (unit: UnitName | undefined) => Program<void>
 }

@@ -168,9 +168,9 @@ class Manager implements ModelManager {
   }
 
   #fresh(name: UnitName, file: ReadFile): LoadedUnit {
-    const { files, machine, hasOwnUnits = false } = this.#config
+    const { files, machine, hasOwnUnits = false, startsAt = 0 } = this.#config
     const unit: LoadedUnit = new LoadedUnit(name, file, {
-      ...{ files, hasOwnUnits, booted: this.#booted },
+      ...{ files, hasOwnUnits, startsAt, booted: this.#booted },
       allowedUntil: () => this.#deadlines.until(name),
       changed: () => this.#changed(),
       rested: () => this.#rested(unit),

@@ -192,7 +192,7 @@ export class SimMachine {
     const hasStore = members.length > 0
     const openUnits: OpenManager = (config) => {
       const files = simulatedFiles(this.spec.id, number)
-      const manager = openUnitManager({ ...config, files, hasOwnUnits: this.spec.image !== undefined })
+      const manager = openUnitManager({ ...config, files, startsAt, hasOwnUnits: this.spec.image !== undefined })
       if (this.processes)
         this.processes.systemctl = (call) => void kernel.start('systemctl', host, manager.systemctl(call))
       return manager

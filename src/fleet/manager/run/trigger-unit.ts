@@ -111,7 +111,7 @@ export class TriggerUnit<Definition> implements UnitRun {
   /** Until it is stopped, or fails. */
   *#watch(): Program<Failure | undefined> {
     const started = yield* now()
-    const { booted } = this.#around
+    const { booted, startsAt } = this.#around
     let seen: Pick<Times, 'triggered' | 'unitActive' | 'unitInactive'> = {}
     let wasUp = false
     let delayMs = yield* this.#delayMs()
@@ -122,7 +122,9 @@ export class TriggerUnit<Definition> implements UnitRun {
       const isUp = this.#around.isUp(unit)
       if (isUp !== wasUp) seen = { ...seen, [isUp ? 'unitActive' : 'unitInactive']: time }
       wasUp = isUp
-      const at = isUp ? Infinity : next({ now: time, calendar: yield* wallClock(), booted, started, ...seen }) + delayMs
+      const at = isUp
+        ? Infinity
+        : next({ now: time, calendar: startsAt + (yield* wallClock()), booted, started, ...seen }) + delayMs
       if (at <= time && this.active !== 'active') {
         yield* this.#enter('active', 'waiting') // its unit is ordered after it, and would wait for its start to end
       } else if (at <= time) {

@@ -38,6 +38,8 @@ export interface RunContext<Definition> {
   readonly subscribe: (mailbox: Mailbox<'changed'>) => void
   /** When the machine booted, in milliseconds since the run began. */
   readonly booted: number
+  /** See ManagerConfig. */
+  readonly startsAt: number
 }
 
 export interface UnitRun {
