@@ -28,18 +28,21 @@ const SHORT: Readonly<Record<string, string>> = {
   weekly: 'Mon *-*-* 00:00:00',
   yearly: '*-01-01 00:00:00',
   annually: '*-01-01 00:00:00',
+  anually: '*-01-01 00:00:00',
   quarterly: '*-01,04,07,10-01 00:00:00',
   semiannually: '*-01,07-01 00:00:00',
+  'semi-annually': '*-01,07-01 00:00:00',
+  biannually: '*-01,07-01 00:00:00',
+  'bi-annually': '*-01,07-01 00:00:00',
 }
-const DAYS = ['mon', 'tue', 'wed', 'thu', 'fri', 'sat', 'sun']
+const DAYS = ['monday', 'tuesday', 'wednesday', 'thursday', 'friday', 'saturday', 'sunday']
 const LAST_YEAR = 2199
 
 /** Undefined: the text is no time of the calendar. */
 export function parseCalendar(text: string): CalendarEvent | undefined {
-  const short = SHORT[text.trim().toLowerCase()]
-  const parts = (short ?? text).trim().split(/\s+/)
-  const zone = zoneOf(parts.at(-1) ?? '')
-  if (zone !== undefined) parts.pop()
+  const words = text.trim().split(/\s+/)
+  const zone = words.length > 1 ? zoneOf(words.at(-1) ?? '') : undefined
+  const parts = inFull(words.slice(0, zone === undefined ? undefined : -1).join(' ')).split(' ')
   const weekdays = /^[a-z]/i.test(parts[0] ?? '') ? weekdaysOf(parts.shift() as string) : undefined
   const date = /[-~]/.test(parts[0] ?? '') ? parts.shift() : undefined
   const time = parts.shift()
@@ -49,7 +52,7 @@ export function parseCalendar(text: string): CalendarEvent | undefined {
     /^(?:([^-~]+)-)?([^-~]+)([-~])([^-~]+)$/.exec(date ?? '*-*-*') ?? (date === undefined ? [] : ['', '!'])
   const [, hour = '!', minute = '!', second = '0'] = /^([^:]+):([^:]+)(?::([^:]+))?$/.exec(time ?? '0:0:0') ?? []
   const event = {
-    years: numbers(year, 1970, LAST_YEAR),
+    years: numbers(withCentury(year), 1970, LAST_YEAR),
     months: numbers(month, 1, 12),
     days: separator === '~' ? fromLast(day) : numbers(day, 1, 31),
     hours: numbers(hour, 0, 23),
@@ -60,35 +63,52 @@ export function parseCalendar(text: string): CalendarEvent | undefined {
   return { ...event, fromEnd: separator === '~', zone: zone ?? 'UTC', ...(weekdays && { weekdays }) }
 }
 
+/** A word such as `daily`, or Unix time after `@`, as a date and a time. */
+function inFull(text: string): string {
+  if (/^@\d{1,10}$/.test(text))
+    return Temporal.Instant.fromEpochMilliseconds(Number(text.slice(1)) * 1_000)
+      .toString()
+      .slice(0, 19)
+      .replace('T', ' ')
+  const word = text.toLowerCase()
+  return (Object.hasOwn(SHORT, word) && SHORT[word]) || text
+}
+
+const withCentury = (years: string): string =>
+  years.replaceAll(/(?<![\d/])\d\d?(?!\d)/g, (year) => String(Number(year) + (Number(year) < 70 ? 2000 : 1900)))
+
+/** systemd looks for a file of that name, so its letter case counts. */
 function zoneOf(text: string): string | undefined {
-  if (text === 'UTC') return text
-  if (!/^[A-Z][A-Za-z_]+\/[A-Za-z_/]+$/.test(text)) return undefined
+  if (text.toUpperCase() === 'UTC') return 'UTC'
+  if (!/^[A-Z][\w/+-]+$/.test(text)) return undefined
   try {
-    return Temporal.Instant.fromEpochMilliseconds(0).toZonedDateTimeISO(text).timeZoneId
+    return Temporal.Instant.fromEpochMilliseconds(0).toZonedDateTimeISO(text).timeZoneId === text ? text : undefined
   } catch {
     return undefined
   }
 }
 
+const dayOf = (name: string): number => DAYS.findIndex((day) => [day, day.slice(0, 3)].includes(name.toLowerCase()))
+
 function weekdaysOf(text: string): ReadonlySet<number> | 'none' {
   const days = new Set<number>()
   for (const part of text.replace(/,$/, '').split(',')) {
-    const [from = -1, to = from] = part.split(/\.\.|-/).map((name) => DAYS.indexOf(name.slice(0, 3).toLowerCase()))
-    if (from < 0 || to < from) return 'none'
+    const [from = -1, to = from, more] = part.split(/\.\.|-/).map(dayOf)
+    if (from < 0 || to < from || more !== undefined) return 'none'
     for (let day = from; day <= to; day++) days.add(day)
   }
   return days
 }
 
-/** Such as `*`, `5`, `1..5`, `0/15` and lists of them; empty: it is nothing of the kind. */
+/** `*`, or a list of such as `5`, `1..5` and `0/15`; empty: it is nothing of the kind, as cron's star with a step is not. */
 function numbers(text: string, least: number, greatest: number): Numbers {
   const found = new Set<number>()
-  for (const part of text.split(',')) {
-    const [, start = '', end, step] = /^(\*|\d+)(?:\.\.(\d+))?(?:\/(\d+))?$/.exec(part) ?? []
-    if (start === '' || step === '0') return []
-    const from = start === '*' ? least : Number(start)
-    const to = Number(end ?? (start === '*' || step !== undefined ? greatest : start))
-    if (from < least || to > greatest || from > to) return []
+  for (const part of text === '*' ? [`${least}..${greatest}`] : text.split(',')) {
+    const [, start, end, step] = /^(\d+)(?:\.\.(\d+))?(?:\/(\d+))?$/.exec(part) ?? []
+    if (start === undefined || Number(step) === 0) return []
+    const from = Number(start)
+    const to = Number(end ?? (step === undefined ? start : greatest))
+    if (from < least || to > greatest || from > to || (end === undefined && from + Number(step ?? 0) > to)) return []
     for (let number = from; number <= to; number += Number(step ?? 1)) found.add(number)
   }
   return [...found].sort((a, b) => a - b)
@@ -97,8 +117,9 @@ function numbers(text: string, least: number, greatest: number): Numbers {
 /** Days from the end of a month on, the last being 1: `7/1` is its last week. */
 function fromLast(text: string): Numbers {
   const [, first, step] = /^(\d+)\/(\d+)$/.exec(text) ?? []
-  if (first === undefined || step === undefined) return numbers(text, 1, 31)
-  return numbers(`1..${first}`, 1, 31).filter((day) => (Number(first) - day) % Number(step) === 0)
+  if (first === undefined || step === undefined) return numbers(text, 1, text === '*' ? 31 : 28)
+  if (Number(step) >= Number(first)) return []
+  return numbers(`1..${first}`, 1, 28).filter((day) => (Number(first) - day) % Number(step) === 0)
 }
 
 /** The first such time after a moment, both Unix time in milliseconds; Infinity: it never comes. */
@@ -114,7 +135,8 @@ export function nextTime(event: CalendarEvent, after: number): number {
         if (hour * 60 + minute < from) continue
         for (const second of event.seconds) {
           const time = date.toZonedDateTime({ timeZone: event.zone, plainTime: { hour, minute, second } })
-          if (time.epochMilliseconds > after) return time.epochMilliseconds
+          // a time that daylight saving leaves out does not come
+          if (time.epochMilliseconds > after && time.hour === hour) return time.epochMilliseconds
         }
       }
     }

@@ -25,3 +25,13 @@ test('a timer is read as one', () => {
   const options = parseTypedUnitFile('[Timer]\nOnCalendar=daily\nOnBootSecs=5\n')
   expect(passedOverBySystemd('a.timer', options)).toEqual(['OnBootSecs= is passed over, expected OnBootSec='])
 })
+
+test('a time that systemd cannot read is named, also beside one that it can', () => {
+  const options = parseTypedUnitFile(
+    '[Timer]\nOnCalendar=*:*/5\nOnBootSec=5 mins\nOnUnitActiveSec=1month\nOnActiveSec=1y\n',
+  )
+  expect(passedOverBySystemd('a.timer', options)).toEqual([
+    'OnCalendar=*:*/5 is not understood, and passed over',
+    'OnBootSec=5 mins is not understood, and passed over',
+  ])
+})

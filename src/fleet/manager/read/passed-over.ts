@@ -6,6 +6,7 @@ import type { UnitOption } from '../../unit-file/unit-file.ts'
 import type { UnitName } from '../../unit.ts'
 import { bySettings } from './definition.ts'
 import { Settings } from './settings.ts'
+import { isUnreadTime } from './timer.ts'
 
 class NotingSettings extends Settings {
   /** The sections in which each name was looked for. */
@@ -49,7 +50,9 @@ export function passedOverBySystemd(unit: UnitName, options: readonly UnitOption
     }
     const [home] = asked.get(name) ?? []
     if (asked.get(name)?.has(section))
-      return unread.has(`${name}=${value}`) ? `${name}=${value} is not understood, and passed over` : []
+      return unread.has(`${name}=${value}`) || isUnreadTime({ section, name, value })
+        ? `${name}=${value} is not understood, and passed over`
+        : []
     if (home !== undefined) return `${name}= is passed over under [${section}], expected it under [${home}]`
     const meant = name.startsWith('X-') ? undefined : closestName(name, asked.keys())
     return meant === undefined ? [] : `${name}= is passed over, expected ${meant}=`

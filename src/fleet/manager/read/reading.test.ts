@@ -32,11 +32,16 @@ describe('time spans', () => {
     ['500us', 0.5],
     ['infinity', Infinity],
     ['0', 0],
+    ['.5s', 500],
+    ['+5', 5_000],
+    ['3 .1', 3_100],
+    ['1M', 2_629_800_000],
+    ['2 years', 63_115_200_000],
   ])('%s', (text, ms) => {
     expect(parseTimeSpan(text)).toBe(ms)
   })
 
-  test.each(['', 's', '5 parsecs', '-5', '5 infinity', '1..5'])('%j is none', (text) => {
+  test.each(['', 's', '5 parsecs', '-5', '5 infinity', '1..5', '5.s', '1.2.3', '5Min'])('%j is none', (text) => {
     expect(parseTimeSpan(text)).toBe(undefined)
   })
 })

@@ -10,20 +10,25 @@ const MS_PER_UNIT: ReadonlyMap<string, number> = new Map([
   ...named(3_600_000, 'h', 'hr', 'hour', 'hours'),
   ...named(86_400_000, 'd', 'day', 'days'),
   ...named(604_800_000, 'w', 'week', 'weeks'),
+  ...named(2_629_800_000, 'M', 'month', 'months'),
+  ...named(31_557_600_000, 'y', 'year', 'years'),
 ])
+
+/** A number with its unit; one without a unit ends at a space. */
+const PART = /(\+?\d+(?:\.\d+)?|\.\d+)(?:\s*([a-zM\u00b5\u03bc]+)\s*|\s+|$)/gy
 
 /** Milliseconds; Infinity for `infinity`; undefined: the text is no length of time. */
 export function parseTimeSpan(text: string): number | undefined {
   const trimmed = text.trim()
   if (trimmed === 'infinity') return Infinity
-  if (!/^(?:\d+(?:\.\d*)?\s*[a-z\u00b5\u03bc]*\s*)+$/.test(trimmed)) return undefined
-  let total = 0
-  for (const [, number, unit] of trimmed.matchAll(/(\d+(?:\.\d*)?)\s*([a-z\u00b5\u03bc]*)/g)) {
-    const ms = MS_PER_UNIT.get(unit as string)
+  let [total, read] = [0, 0]
+  for (const [part, number, unit = ''] of trimmed.matchAll(PART)) {
+    const ms = MS_PER_UNIT.get(unit)
     if (ms === undefined) return undefined
     total += Number(number) * ms
+    read += part.length
   }
-  return total
+  return read > 0 && read === trimmed.length ? total : undefined
 }
 
 function named(ms: number, ...names: readonly string[]): readonly (readonly [string, number])[] {

@@ -2,6 +2,7 @@
 //
 // Source: systemd.timer(5). When it starts its unit exactly (`AccuracySec=`) is left to systemd, and is at once here.
 
+import type { UnitOption } from '../../unit-file/unit-file.ts'
 import type { UnitName } from '../../unit.ts'
 import { type CalendarEvent, parseCalendar } from './calendar.ts'
 import { BadSetting } from './command-line.ts'
@@ -26,6 +27,13 @@ const BASES: Readonly<Record<string, TimerBase>> = {
   ...{ OnUnitActiveSec: 'unit-active', OnUnitInactiveSec: 'unit-inactive' },
 }
 
+/** Whether a line of a timer is meant to give a time, and gives none. What a specifier stands for is not known here. */
+export function isUnreadTime({ section, name, value }: UnitOption): boolean {
+  if (section !== 'Timer' || value.trim() === '' || value.includes('%')) return false
+  if (name === 'OnCalendar') return parseCalendar(value) === undefined
+  return Object.hasOwn(BASES, name) && parseTimeSpan(value) === undefined
+}
+
 /** @throws BadSetting */
 export function readTimer(unit: UnitName, settings: Settings, expand: Expand): Timer {
   let after: Timer['after'] = []
@@ -42,7 +50,7 @@ export function readTimer(unit: UnitName, settings: Settings, expand: Expand): T
       if (event) calendar = [...calendar, event]
     }
   }
-  if (after.length + calendar.length === 0) throw new BadSetting('the timer says no time')
+  if (after.length + calendar.length === 0) throw new BadSetting('the timer says no time that systemd understands')
   const randomDelayMs = settings.last('Timer', ['RandomizedDelaySec'], parseTimeSpan) ?? 0
   return { unit: triggered(unit, settings.last('Timer', ['Unit'], expand)), after, calendar, randomDelayMs }
 }
