@@ -69,6 +69,18 @@ test.each([
   expect(reboots.map(({ at }) => Math.floor(at / MINUTE))).toEqual(minutes)
 })
 
+test.each(['sync', 'date', 'logger bye', 'echo bye', 'set -e', 'sleep 1'])(
+  'a script goes on to its reboot after %s',
+  (first) => {
+    expect(tried(hourly(ON_ONE, '', `[Service]\nExecStart=/bin/sh -c "${first}; reboot"\n`)).reboots).toHaveLength(1)
+  },
+)
+
+test('a reboot that a running unit has not come to is no pass', () => {
+  const { objections } = tried([job('[Service]\nExecStart=/bin/sh -c "sleep 1d; reboot"\n')])
+  expect(objections).toEqual({ 'steady-state': expect.stringMatching(/may take app-1 down .*this run has not tried/) })
+})
+
 test('RandomizedDelaySec= spreads them over that time', () => {
   const times = tried(hourly(EVERYWHERE, 'RandomizedDelaySec=10min'), {}, 14).reboots.map(({ at }) => at / MINUTE)
   expect(times).toHaveLength(3)

@@ -120,10 +120,7 @@ const downsOf = timelinesOf('unit.down', ({ unit }) => unit)
 
 /** Whether the unit ended although it was still to run there and its machine neither went down nor lost the store. */
 function endedByItself(view: View, time: ActiveTime): boolean {
-  const {
-    from: { unit, machine, hash, at },
-    end,
-  } = time
+  const [{ unit, machine, hash, at }, end] = [time.from, time.end]
   if (end?.kind !== 'unit.state') return false
   if ([...fencedOf(view, machine).between(at, end.at)].some(({ units }) => units.includes(unit))) return false
   const isWanted = registryDuring(view, end.at, end.at).every(({ jobs, machines }) => {
@@ -137,7 +134,10 @@ function endedByItself(view: View, time: ActiveTime): boolean {
   return isWanted && !isTakenDown(view, time, end)
 }
 
-/** A machine that reboots or is shut down stops its units, and nobody else wanted that. Not so where the unit's own exit has caused the reboot. */
+/**
+ * A machine that reboots or is shut down stops its units, and nobody else wanted that. Not so where the unit's own exit has
+ * caused the reboot.
+ */
 function isTakenDown(view: View, time: ActiveTime, { unit, machine, at }: EventOf<'unit.state'>): boolean {
   const [reboot] = rebootsOn(view).get(machine)?.around(at) ?? []
   if (reboot !== undefined) return reboot.started.orderedBy !== unit || !hasExited(view, time)

@@ -19,13 +19,15 @@ export function unplayedReboots(view: View): readonly string[] {
   const said = new Map<string, string>()
   for (const unit of everyUnitOf(view)) {
     for (const { says, when, kind } of machineOrdersOf(unit)) {
-      if (kind === 'reboot' || (kind === 'guarded reboot' && hasRebooted(view, unit.name))) continue
+      // an action is played whenever it is due, and a command only if the unit comes so far
+      if (kind !== 'other' && ((kind === 'reboot' && when !== 'runs') || hasRebooted(view, unit.name))) continue
       const state = eventsOf(view, 'unit.state').find(
         (each) => each.unit === unit.name && each.hash === unit.hash && SHOWS[when](view, each),
       )
       if (state === undefined || said.has(unit.name)) continue
       const what = `${kind === 'other' && when !== 'runs' ? 'takes' : 'may take'} ${state.machine} down at ${clock(state.at)}`
-      said.set(unit.name, `${unit.name} ${what} without the lock (${says}), ${WHY_NOT[kind]}`)
+      const why = kind === 'other' ? 'no trial plays' : 'this run has not tried'
+      said.set(unit.name, `${unit.name} ${what} without the lock (${says}), which ${why}`)
     }
   }
   return [...said.values()]
@@ -45,8 +47,6 @@ export function rebootLoops(view: View): readonly string[] {
   }
   return [...said.values()]
 }
-
-const WHY_NOT = { 'guarded reboot': 'which this run has not tried', other: 'which no trial plays' } as const
 
 const hasRebooted = (view: View, unit: string): boolean =>
   view.reboots.some(({ started }) => started.orderedBy === unit)

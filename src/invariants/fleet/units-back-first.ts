@@ -140,19 +140,15 @@ function withoutMachine(view: View, { up, id, during }: Absence): string | undef
 function notServing(view: View, { up, id, from, until, during }: Absence): string | undefined {
   const to = during.at(-1)?.jobs.get(up.unit)?.target
   if (to === undefined || sharesId(view, to)) return undefined
+  const place = { unit: up.unit, machine: to }
   // it had left before the reboot, as it does a machine that hangs, whose copy is killed only afterwards
-  if (
-    to !== id &&
-    registryAsOf(view, from)?.jobs.get(up.unit)?.target === to &&
-    hasComeUp(view, { unit: up.unit, machine: to }, up.at, from)
-  )
-    return undefined
+  const hadMoved = to !== id && registryAsOf(view, from)?.jobs.get(up.unit)?.target === to
+  if (hadMoved && hasComeUp(view, place, up.at, from)) return undefined
   const isToRunThere = during.every((registry) => {
     const unit = toRunOn(to, registry.jobs.get(up.unit))
     return unit?.hash === up.hash && hasAllOn(view, to, unit, registry.jobs) && !startsUnreadable(unit, registry.jobs)
   })
   if (!isToRunThere) return undefined
-  const place = { unit: up.unit, machine: to }
   const there = to === id ? '' : ` and is to run on ${to} since`
   if (to !== id && !hasComeUp(view, place, from, until)) return `${there}, had not been started`
   return isStarting(view, place, from, until) ? `${there}, did not answer yet` : undefined

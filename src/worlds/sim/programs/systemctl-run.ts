@@ -1,4 +1,5 @@
-// `systemctl`, where it starts, stops or signals units whose names are known, or reboots. Whatever else it does is of no consequence here.
+// `systemctl`, where it starts, stops or signals units whose names are known, or reboots. Whatever else it does
+// is of no consequence here.
 
 import { machineOrderOf } from '../../../fleet/manager/read/machine-orders.ts'
 import { unitOrderOf } from '../../../fleet/manager/read/orders.ts'
