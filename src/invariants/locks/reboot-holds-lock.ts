@@ -9,7 +9,7 @@ import { ranFor, stoodStill } from '../history/stood-still.ts'
 import { needsLock } from './overlap.ts'
 import { countWhere } from '../history/timeline.ts'
 import { grantOf, type Reboot, semaphoreAt, type Version, type View } from '../history/view.ts'
-import { strategyMeant } from '../rules/strategy.ts'
+import { isToTakeLock } from '../rules/strategy.ts'
 
 /**
  * What a machine knows of its slot may be out of date by one call to the store; no client can do better. So it is no
@@ -50,7 +50,7 @@ function toldToLock(view: View, { machine, started }: Reboot) {
   const spec = machineOf(view.topology, machine)
   const last = configurationsOf(view, machine).findLast(({ at }) => at <= started.at)
   if (!spec || !last || ranFor(view, machine, view.tuning.callTimeoutMs, started.at) < last.at) return undefined
-  return ['etcd-lock', 'fleetlock'].includes(strategyMeant(inForce(view, spec, started.at))) ? last : undefined
+  return isToTakeLock(inForce(view, spec, started.at)) ? last : undefined
 }
 
 /** The other judges take the strategy of a reboot on the machine's word. */

@@ -1,7 +1,7 @@
 import { BY_UNIT } from '../../machine/reboot.ts'
 import { machineOf } from '../../machine/topology.ts'
 import { inForce } from '../history/configurations.ts'
-import { strategyMeant } from '../rules/strategy.ts'
+import { isToTakeLock } from '../rules/strategy.ts'
 import { type Invariant, each } from '../invariant.ts'
 import { memoised } from '../history/memo.ts'
 import { evidenceOf, sinceWhen, needsLock, underWay } from './overlap.ts'
@@ -32,7 +32,7 @@ export const rebootLimit: Invariant = {
 /** A unit has ordered it, on a machine that would have taken the lock. */
 function passesLock(view: View, { machine, started }: Reboot): boolean {
   const spec = started.strategy === BY_UNIT ? machineOf(view.topology, machine) : undefined
-  return spec !== undefined && ['etcd-lock', 'fleetlock'].includes(strategyMeant(inForce(view, spec, started.at)))
+  return spec !== undefined && isToTakeLock(inForce(view, spec, started.at))
 }
 
 /**

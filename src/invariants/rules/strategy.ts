@@ -9,3 +9,6 @@ export function strategyMeant({ strategy, roles }: Pick<MachineSpec, 'strategy' 
   if (strategy === 'best-effort') return roles.includes('etcd') ? 'etcd-lock' : 'reboot'
   return strategy
 }
+
+export const isToTakeLock = (spec: Pick<MachineSpec, 'strategy' | 'roles'>): boolean =>
+  ['etcd-lock', 'fleetlock'].includes(strategyMeant(spec))

@@ -10,16 +10,18 @@ export type Command = readonly string[]
 
 /** The shell's words after which a command begins. */
 const BEFORE_A_COMMAND = /^(?:if|then|else|elif|do|while|until|[!{]|\w+=.*)$/s
-const SHELL = /^(?:ba|da|a|z)?sh$/
+
+export const SHELLS: ReadonlySet<string> = new Set(['sh', 'bash', 'dash', 'ash', 'zsh'])
 
 /** They run a command too, but only if, when or where they see fit. Their flags are too many to know. */
 const LAUNCHER = /^(?:flock|chroot|nsenter|systemd-(?:run|inhibit)|chrt|taskset|stdbuf|su|runuser|xargs|busybox)$/
-const OF_INTEREST = /^(?:systemctl|reboot|poweroff|halt|shutdown|(?:ba|da|a|z)?sh)$/
+const OF_INTEREST: ReadonlySet<string> = new Set(['systemctl', 'reboot', 'poweroff', 'halt', 'shutdown', ...SHELLS])
 
 /** A word with what is quoted in it, or an operator. */
 const TOKEN = /(?:"[^"]*"|'[^']*'|[^\s"';&|()`]+)+|([;&|()`\n])/g
 
-const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
+/** `/usr/bin/docker` is `docker`. */
+export const programName = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
 
 /** Options of `systemctl` whose value is the next word. */
 const WITH_VALUE = /^(?:-s|--signal|--kill-whom?|--job-mode|--message)$/
@@ -58,16 +60,16 @@ function run(words: Command): readonly Command[] {
   const [first, ...args] = words
   if (first === undefined) return []
   if (BEFORE_A_COMMAND.test(first)) return run(args)
-  const program = nameOf(first)
+  const program = programName(first)
   const wrapped = wrappingOf(program, words)
   if (wrapped) return run(wrapped.argv)
   if (LAUNCHER.test(program)) return [[program], ...launchedBy(args)]
-  const flag = SHELL.test(program) ? args.findIndex((word) => /^-[a-z]*c[a-z]*$/.test(word)) : -1
+  const flag = SHELLS.has(program) ? args.findIndex((word) => /^-[a-z]*c[a-z]*$/.test(word)) : -1
   return flag < 0 ? [[program, ...args]] : commandsOfScript(args[flag + 1] ?? '')
 }
 
 function launchedBy(args: readonly string[]): readonly Command[] {
-  const first = args.findIndex((word) => !word.includes(' ') && OF_INTEREST.test(nameOf(word)))
+  const first = args.findIndex((word) => !word.includes(' ') && OF_INTEREST.has(programName(word)))
   if (first >= 0) return run(args.slice(first))
   const flag = args.findIndex((word) => word === '-c' || word === '--command')
   return flag < 0 ? [] : commandsOfScript(args[flag + 1] ?? '')

@@ -3,6 +3,7 @@
 // What the trial says of a program or an image counts first. An unknown one does what its unit expects of it: it is an app that
 // runs until it is stopped, or a command that does its work and ends.
 
+import { programName, SHELLS } from '../../../fleet/manager/read/commands.ts'
 import { isVariable } from '../../../fleet/manager/read/wrappers.ts'
 import type { UnitName } from '../../../fleet/unit.ts'
 import { behaviourOf } from '../../../machine/app.ts'
@@ -19,7 +20,7 @@ import { type App, AppRun } from './app-run.ts'
 import { appOf } from './apps.ts'
 import { isIdle } from './idle.ts'
 import type { Ports } from './ports.ts'
-import { codeOf, type Order, type Place, programName, type Running, type Watcher } from './running.ts'
+import { codeOf, type Order, type Place, type Running, type Watcher } from './running.ts'
 import { type Systemd, systemctlRun } from './systemctl-run.ts'
 import { timed } from './timed-run.ts'
 import { isUnknown } from './unknown.ts'
@@ -71,7 +72,7 @@ export function programsOf(parts: ProgramParts): Launch {
       if (script) return new ShellRun({ ...options, script }, order, { clock, launch, asked }, place, watcher)
       if (!options.named.has('c') && first !== undefined) return launch({ ...order, argv: [first] }, place, watcher)
     }
-    const ordering = image === undefined && systemctlRun(order, parts.systemd, watcher)
+    const ordering = image === undefined && systemctlRun(name, order, parts.systemd, watcher)
     if (ordering) return ordering
     const app = appFor(order, name, parts)
     return app && new AppRun(app, parts, place, watcher)
@@ -81,8 +82,6 @@ export function programsOf(parts: ProgramParts): Launch {
 
 /** Commands of `docker` that are unknown programs here: a plugin, whose file nobody reads, and those that follow for ever. */
 const APART_FROM_ENGINE: ReadonlySet<string> = new Set(['compose', 'events', 'stats'])
-
-const SHELLS: ReadonlySet<string> = new Set(['sh', 'bash', 'dash', 'ash', 'zsh'])
 
 /** What a program does that starts no other one. Undefined: the machine does not have it. */
 function appFor(order: Order, name: string, { assumed, specs }: ProgramParts): App | undefined {

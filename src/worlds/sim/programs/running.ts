@@ -53,9 +53,6 @@ export interface Order {
 /** A command that is not its unit's app: it is expected to end. */
 export const A_STEP = { isDaemon: false, isJob: false } as const
 
-/** `/usr/bin/docker` is `docker`. */
-export const programName = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
-
 /** Where a program runs: the machine itself, or a container on it. */
 export interface Place {
   /** Whether somebody could reach a program there. @param port its own; undefined: it has whichever is asked for */

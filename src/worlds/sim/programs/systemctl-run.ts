@@ -6,7 +6,7 @@ import { unitOrderOf } from '../../../fleet/manager/read/orders.ts'
 import type { RebootCall, SystemctlCall } from '../../../fleet/manager/systemctl.ts'
 import type { UnitName } from '../../../fleet/unit.ts'
 import type { Exit } from '../../../fleet/manager/processes.ts'
-import { exited, type Order, programName, type Running, type Watcher } from './running.ts'
+import { exited, type Order, type Running, type Watcher } from './running.ts'
 import { signalAmong } from './wrappers.ts'
 
 /** The machine's systemd, as its programs reach it. */
@@ -18,10 +18,17 @@ export interface Systemd {
 
 const VERBS: readonly SystemctlCall['verb'][] = ['start', 'stop', 'restart', 'try-restart']
 
+const NAMES: ReadonlySet<string> = new Set(['systemctl', 'reboot', 'shutdown'])
+
 /** Also for `reboot` and `shutdown`, which are other names of it. Undefined: it is nothing of that. */
-export function systemctlRun({ argv, unit: by }: Order, systemd: Systemd, watcher: Watcher): Running | undefined {
-  const [program = '', ...args] = argv
-  const name = programName(program)
+export function systemctlRun(
+  name: string,
+  { argv, unit: by }: Order,
+  systemd: Systemd,
+  watcher: Watcher,
+): Running | undefined {
+  if (!NAMES.has(name)) return undefined
+  const args = argv.slice(1)
   if (machineOrderOf([name, ...args])?.kind === 'reboot')
     return waiting(watcher, (done) => systemd.call({ verb: 'reboot', by, done }))
   const { verb: written, units } = (name === 'systemctl' && unitOrderOf(args)) || {}

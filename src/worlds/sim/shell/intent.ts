@@ -1,8 +1,8 @@
 // What the author of a script means, as far as its text tells. That decides where nothing is known of a program or of a word.
 
+import { programName } from '../../../fleet/manager/read/commands.ts'
 import { commandOf } from '../engine/client.ts'
 import { isIdle } from '../programs/idle.ts'
-import { programName } from '../programs/running.ts'
 import { type Functions, type Node, partsOf, withoutAssignments } from './syntax.ts'
 
 const MORE_THAN_CLEARING: ReadonlySet<Node['kind']> = new Set(['background', 'for', 'function', 'loop'])

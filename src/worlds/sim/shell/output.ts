@@ -1,6 +1,7 @@
 // What a part of a script prints, where that can be told without running anything: `$(docker ps -q)`, `docker ps | grep -q web`.
 
-import { type Output, programName } from '../programs/running.ts'
+import { programName } from '../../../fleet/manager/read/commands.ts'
+import { type Output } from '../programs/running.ts'
 import { isUnknown } from '../programs/unknown.ts'
 import { counted } from './arithmetic.ts'
 import type { Node } from './syntax.ts'

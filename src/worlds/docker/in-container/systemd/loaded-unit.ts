@@ -25,6 +25,8 @@ const ACTIVE: Readonly<Record<string, SystemdState['active']>> = {
 /** Substates in which an active unit has no process: an exited service, a target, a timer, a socket, a mount. */
 const WITHOUT_PROCESS = new Set(['exited', 'active', 'waiting', 'elapsed', 'listening', 'mounted'])
 
+export const isUp = ({ active }: SystemdState): boolean => active !== 'inactive' && active !== 'failed'
+
 export class LoadedUnit {
   readonly name: UnitName
   file: ReadFile
@@ -104,7 +106,7 @@ export class LoadedUnit {
   }
 
   get #runs(): boolean {
-    return this.state.active !== 'inactive' && this.state.active !== 'failed'
+    return isUp(this.state)
   }
 
   get stopped(): boolean {

@@ -4,7 +4,7 @@
 import type { SystemdState } from '../../../../fleet/manager/manager.ts'
 import { machineOrdersOf } from '../../../../fleet/manager/read/machine-orders.ts'
 import type { UnitName } from '../../../../fleet/unit.ts'
-import type { LoadedUnit } from './loaded-unit.ts'
+import { isUp, type LoadedUnit } from './loaded-unit.ts'
 
 const REBOOT = 'reboot.target'
 const TARGETS: readonly UnitName[] = [REBOOT, 'poweroff.target', 'halt.target', 'kexec.target', 'exit.target']
@@ -16,8 +16,6 @@ export const IDLE_TARGETS: Readonly<Record<string, string>> = Object.fromEntries
     `[Unit]\nDefaultDependencies=no\nAllowIsolate=${name === REBOOT}\n`,
   ]),
 )
-
-const isUp = ({ active }: SystemdState): boolean => active !== 'inactive' && active !== 'failed'
 
 export class OwnReboots {
   readonly #reboot: (unit: UnitName | undefined) => void
