@@ -12,12 +12,15 @@ interface FilesOf {
   readonly address?: string | undefined
 }
 
+/** 128 bits, as systemd writes them. */
+export const idOf = (text: string): string => bytesToHex(md5(utf8ToBytes(text)))
+
 /** Every trial has the same few machines and boots. */
-const idOf = remembered((text) => bytesToHex(md5(utf8ToBytes(text))))
+const rememberedId = remembered(idOf)
 
 /** What has to be written to a machine. */
 export function machineFiles({ host, address }: FilesOf): MachineFiles {
-  const id = idOf(host)
+  const id = rememberedId(host)
   const own = address ?? `10.${hexToBytes(id.slice(0, 6)).join('.')}`
   return {
     '/etc/environment': `COREOS_PUBLIC_IPV4=${own}\nCOREOS_PRIVATE_IPV4=${own}\n`,
@@ -32,19 +35,26 @@ export function simulatedFiles(host: string, boot: number): MachineFiles {
     ...machineFiles({ host }),
     '/etc/os-release': 'ID=debian\nVERSION_ID="12"\n',
     '/proc/sys/kernel/osrelease': '6.1.0\n',
-    '/proc/sys/kernel/random/boot_id': `${idOf(`${host} ${boot}`)}\n`,
+    '/proc/sys/kernel/random/boot_id': `${rememberedId(`${host} ${boot}`)}\n`,
   }
 }
 
-/** Folders of the system: they are there, with all that anybody looks for in them. */
-const OF_SYSTEM = /^\/(?:(?:usr|bin|sbin|lib|lib64|proc|sys|dev)(?:\/|$)|$)/
+const OF_SYSTEM = /^\/(?:usr|bin|sbin|lib|lib64|proc|sys|dev)?$/
+const IN_SYSTEM = /^\/(?:usr|bin|sbin|lib|lib64|proc|sys|dev)\//
 
-/** Whether there is something by this path; undefined: nobody can know, since machines have files of their users, too. */
-export function isThere(path: string, files: MachineFiles): boolean | undefined {
-  if (Object.hasOwn(files, path) || OF_SYSTEM.test(path)) return true
+export type PathKind = 'file' | 'folder' | 'missing'
+
+/** Undefined: nobody can know, since machines have files of their users, too. */
+export function kindAt(path: string, files: MachineFiles): PathKind | undefined {
+  if (Object.hasOwn(files, path)) return 'file'
+  if (OF_SYSTEM.test(path)) return 'folder'
   for (const file of Object.keys(files)) {
-    if (file.startsWith(path.endsWith('/') ? path : `${path}/`)) return true
-    if (path.startsWith(`${file}/`)) return false
+    if (file.startsWith(`${path}/`)) return 'folder'
+    if (path.startsWith(`${file}/`)) return 'missing'
   }
   return undefined
 }
+
+/** Whether whoever waits for it finds it: the folders of the system have all that anybody looks for in them. */
+export const isFound = (path: string, files: MachineFiles): boolean =>
+  (kindAt(path, files) ?? (IN_SYSTEM.test(path) ? 'file' : 'missing')) !== 'missing'

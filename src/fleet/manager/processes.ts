@@ -3,6 +3,7 @@
 
 import { Call, type Outcome } from '../../runtime/operation.ts'
 import type { UnitName } from '../unit.ts'
+import type { Signal } from './signals.ts'
 
 /** The name of the processes' port on a machine's host. */
 export const PROCESS_PORT = 'processes'
@@ -29,6 +30,8 @@ export interface Command {
   readonly hasOtherVariables?: boolean | undefined
   /** The users and groups that its machine must have, as settings: `User=shop`. */
   readonly accounts?: readonly string[] | undefined
+  /** By which its unit is stopped: an app of which nothing is known ends on it. */
+  readonly stopSignal?: Signal | undefined
 }
 
 /** What the host knows a process by; never used twice on one machine's boot. */
@@ -43,8 +46,6 @@ export type Exit = (
   /** In a simulation: the real program may end otherwise, since it goes by what only the real machine can tell. */
   readonly isGuess?: true
 }
-
-export type Signal = 'TERM' | 'KILL' | 'HUP' | 'INT' | 'QUIT' | 'ABRT'
 
 /**
  * Whether a process answers whoever asks: what says so, such as `port 8080`; `silent`: not yet, or not any more; null: it has

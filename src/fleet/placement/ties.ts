@@ -2,7 +2,7 @@
 // fleet wants of them.
 
 import { startedByOrder } from '../manager/read/orders.ts'
-import { triggered } from '../manager/read/trigger.ts'
+import { readTriggered } from '../manager/read/trigger.ts'
 import { readRelations, type Relation } from '../manager/read/relations.ts'
 import { Settings } from '../manager/read/settings.ts'
 import { specifiersOf } from '../manager/read/specifiers.ts'
@@ -24,12 +24,7 @@ type Written = Pick<Unit, 'name' | 'options'>
 
 const NO_TIES: Ties = { starts: [], needs: [], follows: [], rivals: [] }
 
-/** Units that are there to start others: their section, and the setting that names the other one. */
-const TRIGGERS: Readonly<Record<string, readonly [string, string]>> = {
-  timer: ['Timer', 'Unit'],
-  path: ['Path', 'Unit'],
-  socket: ['Socket', 'Service'],
-}
+const TRIGGER = /\.(?:timer|path|socket)$/
 
 const known = new WeakMap<Written, Ties>()
 
@@ -42,17 +37,16 @@ export function tiesOf(unit: Written): Ties {
 function read(unit: Written): Ties {
   const { name, options } = unit
   const ordered = startedByOrder(unit)
-  const trigger = TRIGGERS[name.slice(name.lastIndexOf('.') + 1)]
-  if (trigger === undefined && ordered.length === 0 && !options.some(({ section }) => section === 'Unit'))
-    return NO_TIES
+  if (!TRIGGER.test(name) && ordered.length === 0 && !options.some(({ section }) => section === 'Unit')) return NO_TIES
   const [settings, expand] = [new Settings(options), specifiersOf(name, {})]
   const relations = readRelations(name, settings, expand) ?? {}
+  const triggered = readTriggered(name, settings, expand)
   const among = (...kinds: readonly Relation[]): readonly UnitName[] => kinds.flatMap((kind) => relations[kind] ?? [])
   return {
     starts: [
       ...among('requires', 'bindsTo', 'wants', 'upholds', 'onFailure', 'onSuccess'),
       ...ordered,
-      ...(trigger ? [triggered(name, settings.last(trigger[0], [trigger[1]], expand))] : []),
+      ...(triggered === undefined ? [] : [triggered]),
     ],
     needs: among('requires', 'requisite', 'bindsTo'),
     follows: among('requires', 'requisite', 'bindsTo', 'partOf', 'stopPropagatedFrom'),

@@ -27,7 +27,7 @@ export function dropIn({ name: file, text }: ConfFile): DropIn {
   const values = settings.list('Service', 'Environment')
   const rows = text.split('\n')
   const lines = values.flatMap((value) => {
-    const { words } = wordsOf(value)
+    const { words } = wordsOf(value, 'strict')
     return words.flatMap(({ text: word }, index) => {
       const [, key, read] = /^([A-Za-z_]\w*)=(.*)$/s.exec(word) ?? []
       if (key === undefined || read === undefined) return []

@@ -20,7 +20,7 @@ import { codeOf, exited, type Running } from './programs/running.ts'
 /** What the world is told of units' main processes. */
 export interface ProcessObserver extends ContainerObserver {
   up(process: ProcessId, command: Command): void
-  /** @param asked its manager had sent it a SIGTERM */
+  /** @param asked its manager had sent it the signal of a stop */
   down(process: ProcessId, command: Command, exit: Exit, asked: boolean): void
   /** Whether it answers has changed, while it runs. */
   answers?(process: ProcessId, command: Command, how: Answering): void
@@ -52,7 +52,7 @@ interface Process {
   answers: Answering
   /** Requests that wait until it begins or stops to answer. */
   asking: readonly Reply[]
-  /** Its manager has sent it a SIGTERM, or has begun its unit's ExecStop=. */
+  /** Its manager has sent it the signal of a stop, or has begun its unit's ExecStop=. */
   asked?: true
   /** Undefined while it is alive. */
   exit?: Exit
@@ -103,6 +103,7 @@ export class SimProcesses {
           clock.after(0, () => this.systemctl({ ...call, done }))
         },
         kill: (unit, signal) => clock.after(0, () => this.#kill(unit, signal)),
+        signal: (id, signal) => this.#signalSoon(id, signal),
       },
       assumed: (unit, program) => observer.assumed?.(unit, program),
     })
@@ -156,7 +157,7 @@ export class SimProcesses {
   }
 
   #start(command: Command, reply: Reply): void {
-    const { argv, environment, hasOtherVariables, oneshot, role, startsBy, unit } = command
+    const { argv, environment, hasOtherVariables, oneshot, role, startsBy, stopSignal, unit } = command
     for (const account of command.accounts ?? []) this.#observer.hasAccount?.(unit, account)
     const heard = { notifies: false }
     const notifies = (): void => void (heard.notifies = true)
@@ -171,6 +172,7 @@ export class SimProcesses {
             notifies,
             unit,
             startsBy,
+            stopSignal,
             isMain: role === 'main',
             isDaemon,
             isJob: role === 'main' && !isDaemon,
@@ -202,7 +204,7 @@ export class SimProcesses {
     const deliver = (): void => {
       const process = this.#known(request.process)
       const { command, program } = process
-      if (request.kind === 'signal' && request.signal === 'TERM') process.asked = true
+      if (request.kind === 'signal' && request.signal === (command.stopSignal ?? 'TERM')) process.asked = true
       program.signal(request.kind === 'signal' ? request.signal : 'KILL')
       if (request.kind === 'fence') this.#engine?.killAllOf(command.unit)
       reply.answer(ok(undefined))
@@ -214,6 +216,13 @@ export class SimProcesses {
   #kill(unit: UnitName, signal: string): void {
     const alive = [...this.#processes.values()].filter(({ command, exit }) => command.unit === unit && !exit)
     for (const { program } of alive) program.signal(signal)
+  }
+
+  #signalSoon(id: ProcessId, signal: string): boolean {
+    const process = this.#processes.get(id)
+    if (!process || process.exit) return false
+    if (signal !== '0') this.#clock.after(0, () => process.program.signal(signal))
+    return true
   }
 
   #wait(process: Process, reply: Reply): void {
@@ -276,5 +285,9 @@ function taken(guess: Exit, { role, argv }: Command): Exit {
 
 const isSame = (a: Answering, b: Answering | undefined): boolean => JSON.stringify(a) === JSON.stringify(b)
 
+/** No program has such a name. */
+const OF_A_SHELL = /^(?:cd|eval|exec|exit|export|for|if|set|source|trap|ulimit|umask|unset|until|wait|while|\w+=.*)$/
+
 /** Systemd takes a name, which it looks for where programs are, or an absolute path. */
-const isPath = (path: string): boolean => path !== '' && (path.startsWith('/') || !path.includes('/'))
+const isPath = (path: string): boolean =>
+  path !== '' && (path.startsWith('/') || !path.includes('/')) && !OF_A_SHELL.test(path)

@@ -1,7 +1,7 @@
 // The command lines of a service: `ExecStart=-/bin/app --port "${PORT}"`.
 //
 // Source: systemd.service(5), "Command lines"; src/core/load-fragment.c, config_parse_exec. Specifiers are expanded word by
-// word when the file is read, variables when the command is run.
+// word when the file is read, variables when the command is run (variables.ts).
 
 import type { Expand } from './specifiers.ts'
 import { type Word, wordsOf } from './words.ts'
@@ -21,28 +21,30 @@ export class BadSetting extends Error {
 }
 
 /**
- * The command lines in one value: a lone `;` separates them. One that makes no sense is passed over if it may fail.
+ * The command lines in one value: a lone `;` separates them. One that makes no sense is passed over, with all after it, if it may fail.
  * @throws BadSetting if it may not
  */
 export function commandLines(value: string, expand: Expand): readonly CommandLine[] {
   const { words, isBroken } = wordsOf(value)
   const commands: Word[][] = [[]]
   for (const word of words) {
-    if (word.plain && word.text === ';') commands.push([])
-    else commands.at(-1)?.push(word)
+    if (word.written === ';') commands.push([])
+    else commands.at(-1)?.push(word.written === '\\;' ? { ...word, text: ';' } : word)
   }
   const broken = isBroken ? commands.at(-1) : undefined
-  return commands.flatMap((each) => {
+  const lines: CommandLine[] = []
+  for (const each of commands) {
     const [first, ...rest] = each
-    if (!first) return []
+    if (!first) continue
     const prefix = prefixOf(first.text)
     const program = first.text.slice(prefix.length)
     const read = each === broken ? 'a quote is not closed' : argvOf(program, rest, prefix, expand)
     const ignoresFailure = prefix.includes('-')
-    if (typeof read !== 'string') return [{ argv: read, ignoresFailure, expandsVariables: !prefix.includes(':') }]
-    if (ignoresFailure) return []
-    throw new BadSetting(`${read}: ${value}`)
-  })
+    if (typeof read !== 'string') lines.push({ argv: read, ignoresFailure, expandsVariables: !prefix.includes(':') })
+    else if (ignoresFailure) break
+    else throw new BadSetting(`${read}: ${value}`)
+  }
+  return lines
 }
 
 /** Each of these characters may stand there once; an exclamation mark twice, but not beside a plus sign. */
@@ -70,47 +72,4 @@ function argvOf(written: string, rest: readonly Word[], prefix: string, expand: 
   return args.length === 0
     ? 'a program is to have another name, and has none'
     : [program, ...(args.slice(1) as string[])]
-}
-
-/**
- * The arguments of a command as its program gets them. `${X}` stands for the variable's value wherever it is; `$X` as a word
- * of its own for as many words as the value has; `$$` for a dollar sign. The program itself is not expanded.
- * @param hasOthers there are variables whose values are not known: these stay as they are written
- */
-export const expandedArgv = (command: CommandLine, environment: Environment, hasOthers = false): readonly string[] =>
-  expandedBy(command, environment, (written) => (hasOthers ? written : ''))
-
-/** The variables that a command names, and that stand for nothing since nobody has set them. */
-export function unsetIn(command: CommandLine, environment: Environment): readonly string[] {
-  const names = new Set<string>()
-  expandedBy(command, environment, (_, name) => (names.add(name), ''))
-  return [...names]
-}
-
-type Environment = Readonly<Record<string, string>>
-
-/** @param unset what a variable stands for that the environment lacks */
-function expandedBy(
-  { argv, expandsVariables }: CommandLine,
-  environment: Environment,
-  unset: (written: string, name: string) => string,
-): readonly string[] {
-  if (!expandsVariables || !argv.some((word) => word.includes('$'))) return argv
-  const [program = '', ...rest] = argv
-  const valueOf = (name: string, written: string): string => {
-    if (Object.hasOwn(environment, name)) return environment[name] as string
-    return name === 'MAINPID' ? '' : unset(written, name)
-  }
-  return [
-    program,
-    ...rest.flatMap((word) => {
-      const alone = /^\$([A-Za-z_]\w*)$/.exec(word)
-      if (alone) return wordsOf(valueOf(alone[1] as string, word)).words.map(({ text }) => text)
-      return [
-        word.replace(/\$\$|\$\{([A-Za-z_]\w*)\}/g, (found, name?: string) =>
-          found === '$$' ? '$' : valueOf(name as string, found),
-        ),
-      ]
-    }),
-  ]
 }

@@ -2,6 +2,7 @@
 
 import { BadSetting, commandLines } from './command-line.ts'
 import type { Unit } from '../../unit.ts'
+import { joinedOptions } from './lines.ts'
 import { type Expand, specifiersOf } from './specifiers.ts'
 import { wrappingOf } from './wrappers.ts'
 
@@ -31,7 +32,7 @@ export const withoutOptions = (args: readonly string[]): readonly string[] =>
 
 /** But for those of a reload, which fleet never asks for. */
 export const commandsOf = ({ name, options }: Pick<Unit, 'name' | 'options'>): readonly Command[] =>
-  options
+  joinedOptions(options)
     .filter((each) => each.section === 'Service' && each.name.startsWith('Exec') && each.name !== 'ExecReload')
     .flatMap(({ value }) => commandsIn(value, specifiersOf(name, {})))
 

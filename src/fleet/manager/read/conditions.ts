@@ -1,45 +1,90 @@
 // `ConditionPathExists=` and its like: a unit whose conditions are not met is left as it is, and that is no failure. With
 // `AssertPathExists=` it is left too, and its start has failed.
 //
-// Source: systemd.unit(5), "Conditions and Asserts". What asks about files that somebody knows is looked at; of all else (other
-// files, the kernel, the memory) nobody here knows more than that the machine is one for which the unit was written.
+// Source: systemd.unit(5), "Conditions and Asserts". What asks about the machine's name or about files that somebody knows is looked at; of
+// all else (other files, the kernel, the memory) nobody here knows more than that the machine is one for which the unit was written.
 
-import { isThere } from '../machine-files.ts'
+import { kindAt, type PathKind } from '../machine-files.ts'
 import type { MachineFiles } from '../manager.ts'
 import type { Settings } from './settings.ts'
 import type { Expand } from './specifiers.ts'
+import { pathOf } from './values.ts'
 
 export interface Condition {
-  readonly path: string
-  /** `!`: it must not be there. */
+  /** Its name without `Condition` or `Assert`. */
+  readonly kind: string
+  readonly value: string
+  /** `!`: it must not be so. */
   readonly negated: boolean
   /** `|`: of those that have this one has to hold. */
   readonly isOneOf: boolean
 }
 
-const ABOUT_FILES = ['PathExists', 'PathIsDirectory', 'DirectoryNotEmpty', 'FileNotEmpty', 'FileIsExecutable']
+/** Undefined: only the real machine can tell. */
+type Test = (value: string, files: MachineFiles) => boolean | undefined
 
-const namesWith = (prefix: string): Readonly<Record<string, true>> =>
-  Object.fromEntries(ABOUT_FILES.map((name) => [prefix + name, true]))
+const isOf =
+  (...kinds: readonly PathKind[]): Test =>
+  (path, files) => {
+    const kind = kindAt(path, files)
+    return kind && kinds.includes(kind)
+  }
+
+const unlessMissing: Test = (path, files) => (kindAt(path, files) === 'missing' ? false : undefined)
+
+const ABOUT_PATHS: Readonly<Record<string, Test>> = {
+  ...{ PathExists: isOf('file', 'folder'), PathIsDirectory: isOf('folder'), DirectoryNotEmpty: isOf('folder') },
+  ...{ FileNotEmpty: isOf('file'), FileIsExecutable: isOf() },
+  PathExistsGlob: (glob, files) => Object.keys(files).some((path) => fits(path, glob, '[^/]')) || undefined,
+  ...{ PathIsSymbolicLink: unlessMissing, PathIsMountPoint: unlessMissing, PathIsEncrypted: unlessMissing },
+  ...{ PathIsReadWrite: unlessMissing, NeedsUpdate: () => undefined },
+}
+
+/** The user and the group are those of systemd itself. */
+const TESTS: Readonly<Record<string, Test>> = {
+  ...ABOUT_PATHS,
+  Host: (name, files) =>
+    name.replaceAll('-', '') === files['/etc/machine-id']?.trim() ||
+    fits((files['/etc/hostname'] ?? '').trim().toLowerCase(), name.toLowerCase(), '.'),
+  User: (name) => /^(?:root|0|@system)$/.test(name),
+  Group: (name) => /^(?:root|0)$/.test(name),
+}
+
+const NOT_KNOWN =
+  `Architecture Firmware Virtualization KernelCommandLine KernelVersion Credential Environment Security Capability ACPower
+  FirstBoot ControlGroupController Memory CPUs CPUFeature OSRelease MemoryPressure CPUPressure IOPressure`.split(/\s+/)
+
+/** The kinds, by the names of their settings. */
+const namesWith = (prefix: string): Readonly<Record<string, string>> =>
+  Object.fromEntries([...Object.keys(TESTS), ...NOT_KNOWN].map((kind) => [prefix + kind, kind]))
 
 const NAMES = { Condition: namesWith('Condition'), Assert: namesWith('Assert') }
 
-const NONE: readonly Condition[] = []
+export const readConditions = (settings: Settings, expand: Expand, prefix: keyof typeof NAMES): readonly Condition[] =>
+  settings.all('Unit', NAMES[prefix], conditionOf, expand)
 
-export function readConditions(settings: Settings, expand: Expand, kind: keyof typeof NAMES): readonly Condition[] {
-  const options = settings.among('Unit', NAMES[kind])
-  if (options.length === 0) return NONE
-  let conditions: Condition[] = []
-  for (const { value } of options) {
-    if (value.trim() === '') conditions = []
-    const [, oneOf, negated, path] = /^(\|?)\s*(!?)\s*(\/.*)$/.exec(expand(value) ?? '') ?? []
-    if (path !== undefined) conditions.push({ path, negated: negated === '!', isOneOf: oneOf === '|' })
-  }
-  return conditions
+function conditionOf(text: string, name: string): Condition | undefined {
+  const kind = name.replace(/^(?:Condition|Assert)/, '')
+  const isPath = Object.hasOwn(ABOUT_PATHS, kind)
+  const [, oneOf, negated, rest = ''] = (isPath ? /^(\|?)(!?)(.*)$/ : /^(\|?)\s*(!?)\s*(.*)$/).exec(text) ?? []
+  const value = isPath ? pathOf(rest) : rest
+  return value === undefined ? undefined : { kind, value, negated: negated === '!', isOneOf: oneOf === '|' }
 }
 
 export function areMet(conditions: readonly Condition[], files: MachineFiles): boolean {
-  const holds = ({ path, negated }: Condition): boolean => (isThere(path, files) ?? !negated) !== negated
+  const holds = ({ kind, value, negated }: Condition): boolean => (TESTS[kind]?.(value, files) ?? !negated) !== negated
   const some = conditions.filter(({ isOneOf }) => isOneOf)
   return conditions.every((each) => each.isOneOf || holds(each)) && (some.length === 0 || some.some(holds))
+}
+
+/** fnmatch(3). @param any what `?` stands for */
+function fits(text: string, glob: string, any: string): boolean {
+  const source = glob.replaceAll(/\[!?(?:\w-\w|\w)+\]|./gs, (part) => {
+    if (part.length === 1) return part === '*' ? `${any}*` : part === '?' ? any : RegExp.escape(part)
+    // a range that runs backwards has nothing in it
+    return part
+      .replace('[!', '[^')
+      .replaceAll(/(\w)-(\w)/g, (range, from: string, to: string) => (from > to ? '' : range))
+  })
+  return new RegExp(`^${source}$`, 's').test(text)
 }

@@ -58,8 +58,8 @@ export function bySettings(unit: UnitName, settings: Settings, on: ReadOn, hash 
   if (unit.includes('@.')) return { kind: 'bad-setting', reason: 'the name of a template has no instance' }
   const expand = specifiersOf(unit, on.files)
   try {
-    const body = bodyOf(unit, settings, expand, on.defaults)
     const starts = readAccepts(unit, settings) ? undefined : readTriggered(unit, settings, expand)
+    const body = bodyOf(unit, settings, expand, on.defaults, starts)
     const relations = readRelations(unit, settings, expand, starts)
     const conditions = readConditions(settings, expand, 'Condition')
     const asserts = readConditions(settings, expand, 'Assert')
@@ -73,11 +73,14 @@ export function bySettings(unit: UnitName, settings: Settings, on: ReadOn, hash 
   }
 }
 
-/** @throws BadSetting */
-function bodyOf(unit: UnitName, settings: Settings, expand: Expand, defaults: ServiceDefaults): Body {
+/**
+ * @param starts what a timer or a path unit is there to start
+ * @throws BadSetting
+ */
+function bodyOf(unit: UnitName, settings: Settings, expand: Expand, defaults: ServiceDefaults, starts = unit): Body {
   const type = unit.slice(unit.lastIndexOf('.') + 1)
   if (type === 'service') return { kind: 'service', service: readService(settings, expand, defaults) }
-  if (type === 'timer') return { kind: 'timer', timer: readTimer(unit, settings, expand) }
-  if (type === 'path') return { kind: 'path', path: readPath(unit, settings, expand) }
+  if (type === 'timer') return { kind: 'timer', timer: readTimer(settings, expand, starts) }
+  if (type === 'path') return { kind: 'path', path: readPath(settings, expand, starts) }
   return { kind: 'plain', sub: readPlain(unit, settings, expand) }
 }

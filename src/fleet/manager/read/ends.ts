@@ -1,67 +1,49 @@
 // Ends of a process as settings name them: exit codes and signals.
 //
-// Source: systemd.service(5), "SuccessExitStatus="; src/basic/exit-status.c; signal(7).
+// Source: systemd.service(5), "SuccessExitStatus="; systemd.exec(5), "Process Exit Codes".
 
-import type { Signal } from '../processes.ts'
+import { signalNamed } from '../signals.ts'
+import type { Settings } from './settings.ts'
 
 export interface Ends {
   readonly codes: ReadonlySet<number>
   readonly signals: ReadonlySet<string>
 }
 
-export const NO_ENDS: Ends = { codes: new Set(), signals: new Set() }
+const NO_ENDS: Ends = { codes: new Set(), signals: new Set() }
 
-const SIGNAL_NUMBERS: Readonly<Record<Signal, number>> = {
-  ...{
-    HUP: 1,
-    INT: 2,
-    QUIT: 3,
-    ABRT: 6,
-    KILL: 9,
-    USR1: 10,
-    USR2: 12,
-    PIPE: 13,
-    ALRM: 14,
-    TERM: 15,
-    CONT: 18,
-    WINCH: 28,
-  },
+/** From which code on they are counted: those of the C library and the LSB, of sysexits(3), and systemd's own. */
+const NAMES = {
+  0: 'SUCCESS FAILURE INVALIDARGUMENT NOTIMPLEMENTED NOPERMISSION NOTINSTALLED NOTCONFIGURED NOTRUNNING',
+  64: 'USAGE DATAERR NOINPUT NOUSER NOHOST UNAVAILABLE SOFTWARE OSERR OSFILE CANTCREAT IOERR TEMPFAIL PROTOCOL NOPERM CONFIG',
+  200: `CHDIR NICE FDS EXEC MEMORY LIMITS OOM_ADJUST SIGNAL_MASK STDIN STDOUT CHROOT IOPRIO TIMERSLACK SECUREBITS SETSCHEDULER
+    CPUAFFINITY GROUP USER CAPABILITIES CGROUP SETSID CONFIRM STDERR`,
+  224: 'PAM NETWORK NAMESPACE NO_NEW_PRIVILEGES SECCOMP SELINUX_CONTEXT PERSONALITY APPARMOR ADDRESS_FAMILIES RUNTIME_DIRECTORY',
+  235: `CHOWN SMACK_PROCESS_LABEL KEYRING STATE_DIRECTORY CACHE_DIRECTORY LOGS_DIRECTORY CONFIGURATION_DIRECTORY NUMA_POLICY
+    CREDENTIALS BPF`,
+  255: 'EXCEPTION',
 }
 
-/** sysexits(3), by the names that systemd takes. */
-const CODES: Readonly<Record<string, number>> = {
-  ...{ SUCCESS: 0, FAILURE: 1, USAGE: 64, DATAERR: 65, NOINPUT: 66, NOUSER: 67, NOHOST: 68, UNAVAILABLE: 69 },
-  ...{
-    SOFTWARE: 70,
-    OSERR: 71,
-    OSFILE: 72,
-    CANTCREAT: 73,
-    IOERR: 74,
-    TEMPFAIL: 75,
-    PROTOCOL: 76,
-    NOPERM: 77,
-    CONFIG: 78,
-  },
-}
+const CODES: ReadonlyMap<string, number> = new Map(
+  Object.entries(NAMES).flatMap(([from, names]) =>
+    names.split(/\s+/).map((name, index) => [name, Number(from) + index]),
+  ),
+)
 
-/** Those of the words that say something. */
-export function endsOf(values: readonly string[]): Ends {
+/** Those of a setting's words that say something. */
+export function readEnds(settings: Settings, name: string): Ends {
+  const values = settings.list('Service', name)
   if (values.length === 0) return NO_ENDS
-  const codes = new Set<number>()
-  const signals = new Set<string>()
-  for (const word of values.flatMap((value) => value.trim().split(/\s+/))) {
-    const code = /^\d{1,3}$/.test(word) ? Number(word) : CODES[word]
-    if (code !== undefined && code <= 255) codes.add(code)
-    const signal = code === undefined ? signalNamed(word) : undefined
-    if (signal !== undefined) signals.add(signal)
+  const ends = values
+    .flatMap((value) => value.split(/\s+/))
+    .map((value) => settings.read({ section: 'Service', name, value }, endOf))
+  return {
+    codes: new Set(ends.filter((end) => typeof end === 'number')),
+    signals: new Set(ends.filter((end) => typeof end === 'string')),
   }
-  return { codes, signals }
 }
 
-/** A signal by its name, with or without `SIG`, or by its number. */
-export function signalNamed(text: string): Signal | undefined {
-  const name = text.replace(/^SIG/, '')
-  return SIGNALS.find((each) => each === name || String(SIGNAL_NUMBERS[each]) === text)
+function endOf(word: string): number | string | undefined {
+  if (!/^\d+$/.test(word)) return CODES.get(word) ?? signalNamed(word)
+  return Number(word) <= 255 ? Number(word) : undefined
 }
-
-const SIGNALS = Object.keys(SIGNAL_NUMBERS) as readonly Signal[] // the record has each of them

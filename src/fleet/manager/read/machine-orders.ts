@@ -81,10 +81,9 @@ const isGuard = ({ name, value }: Written['options'][number]): boolean =>
 /** Two of them stood under `[Service]` once, and are still taken there. */
 function* actionsIn(settings: Settings): Generator<MachineOrder> {
   for (const [name, when] of Object.entries(ACTIONS)) {
-    const sections = when === 'ends' ? ['Unit'] : ['Service', 'Unit']
-    const action = sections.flatMap(
-      (section) => settings.last(section, [name], (text) => ACTION.exec(text)?.[0]) ?? [],
-    )[0]
+    const under = (section: string): string | undefined =>
+      settings.last(section, [name], (text) => ACTION.exec(text)?.[0])
+    const action = when === 'ends' ? under('Unit') : settings.moved(under('Unit'), under('Service'))
     if (action === undefined || action === 'none') continue
     yield { says: `${name}=${action}`, when, kind: action === 'reboot' ? 'reboot' : 'other' }
   }

@@ -1,47 +1,36 @@
 // Units that run nothing themselves: targets, sockets, mounts, paths.
 //
-// Source: systemd.socket(5), systemd.mount(5), systemd.automount(5), systemd.path(5), each with what its unit must have.
+// Source: systemd.mount(5), systemd.automount(5), systemd.path(5), each with what its unit must have.
 
-import type { UnitOption } from '../../unit-file/unit-file.ts'
 import type { UnitName } from '../../unit.ts'
 import { BadSetting } from './command-line.ts'
+import { checkStrict } from './refused.ts'
 import type { Service } from './service.ts'
 import type { Settings } from './settings.ts'
+import { checkSocket } from './socket.ts'
 import { type Expand, unescaped } from './specifiers.ts'
-import { triggered } from './trigger.ts'
+import { pathOf } from './values.ts'
 
-const LISTENS: Readonly<Record<string, true>> = {
-  ...{ ListenStream: true, ListenDatagram: true, ListenSequentialPacket: true, ListenFIFO: true, ListenSpecial: true },
-  ...{ ListenNetlink: true, ListenMessageQueue: true },
-}
 const WATCHES = {
   ...{ PathExists: true, PathExistsGlob: true, PathChanged: true, PathModified: true, DirectoryNotEmpty: true },
 } as const
 
-/** A path, a name without one, or a port, perhaps of an address. */
-const ADDRESS = /^(?:[/@].+|vsock:.+|[a-z]+ \d+|(?:[\d.]+:|\[[\da-fA-F:.]+\]:)?(\d{1,5}))$/
-
 /** What such a unit shows once it was started. @throws BadSetting */
 export function readPlain(unit: UnitName, settings: Settings, expand: Expand): string {
   const type = unit.slice(unit.lastIndexOf('.') + 1)
-  const listens = ({ value }: UnitOption): boolean => {
-    const address = ADDRESS.exec(expand(value) ?? '')
-    return address !== null && Number(address[1] ?? 0) <= 65_535
-  }
   switch (type) {
     case 'target':
       return 'active'
     case 'socket':
-      if (!settings.among('Socket', LISTENS).some(listens)) {
-        throw new BadSetting('the socket listens nowhere: it has no ListenStream or the like')
-      }
+      checkSocket(settings, expand)
       return 'listening'
     case 'mount':
-      if (settings.list('Mount', 'What').length === 0) throw new BadSetting('the mount has no What')
-      checkWhere(unit, settings.last('Mount', ['Where'], expand))
+      checkStrict('Mount', settings, expand)
+      if (!settings.last('Mount', ['What'], String, expand)) throw new BadSetting('the mount has no What')
+      checkWhere(unit, settings.last('Mount', ['Where'], pathOf, expand))
       return 'mounted'
     case 'automount':
-      checkWhere(unit, settings.last('Automount', ['Where'], expand))
+      checkWhere(unit, settings.last('Automount', ['Where'], pathOf, expand))
       return 'waiting'
     default:
       throw new BadSetting(`units of type ${type} are not started`)
@@ -50,8 +39,7 @@ export function readPlain(unit: UnitName, settings: Settings, expand: Expand): s
 
 /** The name of a mount is its path, with dashes for slashes. @throws BadSetting */
 function checkWhere(unit: UnitName, where: string | undefined): void {
-  const path = `/${unescaped(unit.slice(0, unit.lastIndexOf('.')))}`
-  if (where !== undefined && where !== '' && where.replace(/\/+$/, '') !== path) {
+  if (where !== undefined && where !== pathOf(`/${unescaped(unit.slice(0, unit.lastIndexOf('.')))}`)) {
     throw new BadSetting(`Where=${where} is not what the unit is named after`)
   }
 }
@@ -67,18 +55,24 @@ export interface WatchedPath {
 
 const TRIGGER_LIMIT = { intervalMs: 2_000, burst: 200 }
 
-/** @throws BadSetting */
-export function readPath(unit: UnitName, settings: Settings, expand: Expand): WatchedPath {
-  const watched = settings.among('Path', WATCHES).filter(({ value }) => value.startsWith('/'))
+/**
+ * @param unit the one that it starts
+ * @throws BadSetting
+ */
+export function readPath(settings: Settings, expand: Expand, unit: UnitName): WatchedPath {
+  const watched = settings.all('Path', WATCHES, watchOf, expand)
   if (watched.length === 0) throw new BadSetting('the path unit watches no path')
   return {
-    whereThere: watched.flatMap(({ name, value }) =>
-      /^Path(?:Changed|Modified)$/.test(name) ? [] : [expand(value) ?? value],
-    ),
-    unit: triggered(unit, settings.last('Path', ['Unit'], expand)),
+    whereThere: watched.filter(({ isForChanges }) => !isForChanges).map(({ path }) => path),
+    unit,
     limit: {
       intervalMs: settings.span('Path', 'TriggerLimitIntervalSec') ?? TRIGGER_LIMIT.intervalMs,
       burst: settings.count('Path', 'TriggerLimitBurst') ?? TRIGGER_LIMIT.burst,
     },
   }
+}
+
+function watchOf(text: string, name: string): { readonly path: string; readonly isForChanges: boolean } | undefined {
+  const path = pathOf(text)
+  return path === undefined ? undefined : { path, isForChanges: name === 'PathChanged' || name === 'PathModified' }
 }

@@ -14,11 +14,37 @@ test.each([
   ['After=docker.service', 'After= is passed over under [Service], expected it under [Unit]'],
   ['[Unit]\nRestart=always', 'Restart= is passed over under [Unit], expected it under [Service]'],
   ['[unit]\nAfter=a.service\nWants=a.service', '[unit] is passed over, expected [Unit]'],
+  ['StartLimitIntervalSec=0', 'StartLimitIntervalSec= is passed over under [Service], expected it under [Unit]'],
+  ['[Unit]\nAfter=etcd.service docker', 'After=docker is not understood, and passed over'],
+  ['[Unit]\nBindsTo=db@%I.service', 'BindsTo=db@%I.service is passed over: systemd takes no such specifier there'],
+  ['[Unit]\nConditionPathExists=opt/done', 'ConditionPathExists=opt/done is not understood, and passed over'],
+  ['SuccessExitStatus=1,2', 'SuccessExitStatus=1,2 is not understood, and passed over'],
+  ['Environment=OPTS=-a -b', 'Environment=-b is not understood, and passed over'],
+  ['Environment=MATCH=\\d+', 'Environment=MATCH=\\d+ is not understood, and passed over'],
+  ['Environment=URL=a%20b', 'Environment=URL=a%20b is passed over: systemd takes no such specifier there'],
+  ['ExecStop=/bin/a && /bin/b', '&& in ExecStop= is an argument like any other, since systemd runs no shell'],
+  ['ExecStop=/bin/a >/dev/null', '>/dev/null in ExecStop= is an argument like any other, since systemd runs no shell'],
+  ['EnvironmentFile=web.env', 'EnvironmentFile=web.env is not understood, and passed over'],
+  [
+    'ExecStop=/bin/stop \\\n  # --now\nRestart=always',
+    'Restart= is taken for the rest of ExecStop=: a comment does not end a line that goes on',
+  ],
+  [
+    'ExecStartPost=/bin/ask -p $PORT:80',
+    '$PORT:80 comes to nothing, since systemd takes it for one variable: expected ${PORT}:80',
+  ],
+  [
+    "ExecStop=/bin/sh -c 'echo ${NAME%%.service}'",
+    '${NAME%.service} comes to nothing, since systemd takes it for one variable: with $$ for $ a shell gets it',
+  ],
 ])('%j is told of', (more, says) => expect(said(more)).toEqual([says]))
 
 test.each([
   'RestartSteps=3\nLimitNOFILE=1024\nX-Restart=never\nRestart=\nStartLimitBurst=3',
   '[Unit]\nDescription=Web\nStartLimitBurst=3\n[Install]\nWantedBy=multi-user.target\n[X-Fleet]\nConflicts=web@*',
+  'StartLimitInterval=0\nKillSignal=SIGRTMIN+3\nSuccessExitStatus=SIGSEGV NOTRUNNING\nEnvironmentFile=%f/env',
+  "ExecStop=/bin/sh -c 'echo $A:80 $${A#x} ${A:-b}' $A ${A}:80\nExecStopPost=:/bin/sh -c '$A b'",
+  "ExecStop=/bin/sh -c 'a && b >c' '|' a>b",
 ])('nothing is said of %j', (more) => expect(said(more)).toEqual([]))
 
 test('a timer is read as one', () => {

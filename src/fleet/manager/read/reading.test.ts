@@ -1,6 +1,8 @@
 import { describe, expect, test } from '@jest/globals'
-import { commandLines, expandedArgv } from './command-line.ts'
+import { commandLines } from './command-line.ts'
+import { expandedArgv } from './variables.ts'
 import { definitionOf } from './definition.ts'
+import { joinedOptions } from './lines.ts'
 import { parseTimeSpan } from './time-span.ts'
 import { wordsOf } from './words.ts'
 import { parseUnitFile } from '../../unit-file/parse.ts'
@@ -53,15 +55,26 @@ describe('words', () => {
     [`a"b c"d ''`, ['ab cd', '']],
     [String.raw`a\sb \x41\102\u00e9 "\"" \\ \n`, ['a b', 'ABé', '"', '\\', '\n']],
     [String.raw`\d \x00`, [String.raw`\d`, String.raw`\x00`]],
-    ['a \\\n  b \\\n# no \\\n; no \\\n c', ['a', 'b', 'c']],
     ['', []],
   ])('%j', (text, words) => {
     expect(wordsOf(text)).toMatchObject({ words: words.map((word) => ({ text: word })), isBroken: false })
   })
 
   test('what stands before an open quote counts', () => {
-    expect(wordsOf(`a 'b`)).toEqual({ words: [{ text: 'a', plain: true }], isBroken: true })
+    expect(wordsOf(`a 'b`)).toEqual({ words: [{ text: 'a', written: 'a' }], isBroken: true })
   })
+})
+
+describe('lines that go on', () => {
+  const linesOf = (text: string) =>
+    joinedOptions(parseUnitFile(`[Unit]\n${text}\n`)).map(({ name, value }) => [name, ...value.split(/ +/)].join(' '))
+
+  test.each([
+    ['A=a \\\n  b \\\n# no \\\n; no \\\n c', ['A a b c']],
+    ['A=a \\\n  # no\nB=b\nC=c', ['A a B=b', 'C c']],
+    ['A=a \\\n\nB=b', ['A a', 'B b']],
+    ['A=a\\\\\nB=b', ['A a\\\\', 'B b']],
+  ])('%j', (text, lines) => expect(linesOf(text)).toEqual(lines))
 })
 
 describe('command lines', () => {
@@ -166,6 +179,9 @@ describe('services', () => {
     ['ExecStop=/bin/', 'no directory'],
     ['ExecReload=/bin/a %F', 'a specifier that nobody knows'],
     ['WorkingDirectory=here', 'WorkingDirectory=here makes no sense'],
+    ['WorkingDirectory=/a/../b', 'makes no sense'],
+    ['User=65535', 'makes no sense'],
+    ['Type=dbus\nBusName=x', 'needs a BusName'],
     ['ExecStart=', 'neither ExecStart nor ExecStop'],
     ['Type=dbus', 'needs a BusName'],
     ['Type=oneshot\nRestart=always', 'not allowed for a service of Type=oneshot'],
@@ -189,6 +205,9 @@ describe('units of other types', () => {
     ['a.path', '[Path]\nPathExists=a', 'bad-setting'],
     ['a.timer', '[Timer]\nOnCalendar=daily', 'timer'],
     ['a.timer', '[Timer]\nOnCalendar=daily\nOnBootSec=', 'bad-setting'],
+    ['a.path', '[Path]\nPathExists=%t/a', 'path'],
+    ['a@5.timer', '[Timer]\nOnUnitActiveSec=%imin', 'timer'],
+    ['a.socket', '[Socket]\nListenDatagram=53\nAccept=yes', 'bad-setting'],
     ['a.device', '', 'bad-setting'],
     ['a@.service', '[Service]\nExecStart=/bin/app', 'bad-setting'],
   ])('%s %j: %s', (name, text, kind) => {

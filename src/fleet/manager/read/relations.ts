@@ -2,11 +2,11 @@
 //
 // Source: systemd.unit(5), "[Unit] Section Options"; src/core/load-fragment.c, config_parse_unit_deps.
 
-import { nameInfo } from '../../unit-file/names.ts'
 import type { UnitName } from '../../unit.ts'
 import { isOnEveryMachine } from './machine-units.ts'
 import type { Settings } from './settings.ts'
-import type { Expand } from './specifiers.ts'
+import { type Expand, inNames } from './specifiers.ts'
+import { unitNamed } from './values.ts'
 
 export type Relation =
   | ('requires' | 'requisite' | 'wants' | 'upholds' | 'bindsTo' | 'partOf' | 'conflicts')
@@ -28,8 +28,6 @@ const SETTINGS: Readonly<Record<string, Relation>> = {
   ...{ Conflicts: 'conflicts', Before: 'before', After: 'after', OnFailure: 'onFailure', OnSuccess: 'onSuccess' },
 }
 
-const NAME = /^[0-9a-zA-Z:\-_.\\@]+\.(?:service|socket|target|device|mount|automount|swap|timer|path|slice|scope)$/
-
 /**
  * Undefined: nothing of what it says has a meaning on a machine, where what every machine has is up before fleet is.
  * @param starts a unit that it is there to start
@@ -42,21 +40,14 @@ export function readRelations(
 ): Relations | undefined {
   const relations: { [Kind in Relation]?: UnitName[] } = starts === undefined ? {} : { before: [starts] }
   let isAlone = starts === undefined
-  for (const { name: setting, value } of settings.among('Unit', SETTINGS)) {
-    const kind = SETTINGS[setting] as Relation // `among` returns no others
-    for (const word of value.replaceAll('\\\n', ' ').split(/\s+/)) {
-      const name = instanceOf(unit, expand(word) ?? '')
-      if (!NAME.test(name) || name === unit || isOnEveryMachine(name)) continue
+  for (const option of settings.among('Unit', SETTINGS)) {
+    const kind = SETTINGS[option.name] as Relation // `among` returns no others
+    for (const value of option.value.split(/\s+/)) {
+      const name = settings.read({ ...option, value }, (word) => unitNamed(word, unit), inNames(expand))
+      if (name === undefined || name === unit || isOnEveryMachine(name)) continue
       ;(relations[kind] ??= []).push(name)
       isAlone = false
     }
   }
   return isAlone ? undefined : relations
-}
-
-/** A template that is named stands for its instance of the same name. */
-function instanceOf(unit: UnitName, name: string): UnitName {
-  if (!name.includes('@.')) return name
-  const { instance = '', prefix = '' } = nameInfo(unit) ?? {}
-  return name.replace('@.', `@${instance === '' ? prefix : instance}.`)
 }

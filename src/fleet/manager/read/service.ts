@@ -4,13 +4,15 @@
 // Source: systemd.service(5), systemd.kill(5), systemd.exec(5); src/core/service.c, service_verify. Settings that are not here
 // are without effect on what a trial can see.
 
-import type { ProcessRole, Signal } from '../processes.ts'
+import type { ProcessRole } from '../processes.ts'
+import { type Signal, signalNamed } from '../signals.ts'
 import { accountsOf } from './accounts.ts'
 import { BadSetting, type CommandLine, commandLines } from './command-line.ts'
-import { type Ends, endsOf, NO_ENDS, signalNamed } from './ends.ts'
+import { type Ends, readEnds } from './ends.ts'
+import { type EnvironmentSettings, readEnvironment } from './environment.ts'
+import { checkStrict } from './refused.ts'
 import type { Settings } from './settings.ts'
 import type { Expand } from './specifiers.ts'
-import { wordsOf } from './words.ts'
 
 const TYPES = ['simple', 'exec', 'idle', 'oneshot', 'notify', 'dbus', 'forking'] as const
 /** When it has started: once its main process was, once that has ended, or once it says so. */
@@ -23,12 +25,9 @@ const KILL_MODES = ['control-group', 'mixed', 'process', 'none'] as const
 /** Which processes are ended with a unit: all, or the main one at first, or that alone, or none. */
 export type KillMode = (typeof KILL_MODES)[number]
 
-export interface Service {
+export interface Service extends EnvironmentSettings {
   readonly type: ServiceType
   readonly commands: Readonly<Record<ProcessRole, readonly CommandLine[]>>
-  readonly environment: Readonly<Record<string, string>>
-  /** Read at every start, and they count for more. */
-  readonly environmentFiles: readonly { readonly path: string; readonly mayBeMissing: boolean }[]
   /** The users and groups that its machine must have, as settings: `User=shop`. */
   readonly accounts: readonly string[]
   readonly restart: RestartPolicy
@@ -48,6 +47,8 @@ export interface Service {
   readonly killSignal: Signal
   /** False: what does not end by that signal is left alone. */
   readonly sendsKill: boolean
+  /** SIGHUP follows `killSignal` at once. */
+  readonly sendsHangUp: boolean
   /** How its main process may end besides. */
   readonly clean: Ends
   /** At most `burst` starts in `intervalMs`; 0: any number. */
@@ -62,6 +63,8 @@ export interface ServiceDefaults {
 const START_TIMEOUT_MS = 90_000
 const RESTART_MS = 100
 const START_LIMIT = { intervalMs: 10_000, burst: 5 }
+
+const BUS_NAME = /^[A-Za-z_-][\w-]*(?:\.[A-Za-z_-][\w-]*)+$/
 
 const OPTION_OF_ROLE = {
   condition: 'ExecCondition',
@@ -78,15 +81,17 @@ const OPTION_OF_ROLE = {
  */
 export function readService(settings: Settings, expand: Expand, defaults: ServiceDefaults): Service {
   const commands = readCommands(settings, expand)
-  const busName = settings.last('Service', ['BusName'], expand)
+  const busName = settings.last('Service', ['BusName'], (text) => BUS_NAME.exec(text)?.[0], expand)
   const type = settings.oneOf('Service', 'Type', TYPES) ?? unsaidType(commands, busName)
-  const list = (name: string): Ends => endsOf(settings.list('Service', name))
-  checkStrict(settings, expand)
+  const list = (name: string): Ends => readEnds(settings, name)
+  const { environment, environmentFiles, unset } = readEnvironment(settings, expand)
+  checkStrict('Service', settings, expand)
   const service: Service = {
     type,
     commands,
-    environment: readEnvironment(settings, expand),
-    environmentFiles: readEnvironmentFiles(settings, expand),
+    environment,
+    environmentFiles,
+    unset,
     accounts: accountsOf(settings, expand),
     restart: settings.oneOf('Service', 'Restart', RESTARTS) ?? 'no',
     restartMs: settings.span('Service', 'RestartSec') ?? RESTART_MS,
@@ -100,33 +105,15 @@ export function readService(settings: Settings, expand: Expand, defaults: Servic
     watchdogMs: limited(settings.span('Service', 'WatchdogSec')) ?? Infinity,
     watchdogSignal: settings.last('Service', ['WatchdogSignal'], signalNamed) ?? 'ABRT',
     remainsAfterExit: settings.flag('Service', 'RemainAfterExit') ?? false,
-    killMode: settings.oneOf('Service', 'KillMode', KILL_MODES) ?? 'control-group',
+    killMode: settings.oneOf('Service', 'KillMode', [...KILL_MODES, '']) || 'control-group',
     killSignal: settings.last('Service', ['KillSignal'], signalNamed) ?? 'TERM',
     sendsKill: settings.flag('Service', 'SendSIGKILL') ?? true,
+    sendsHangUp: settings.flag('Service', 'SendSIGHUP') ?? false,
     clean: list('SuccessExitStatus'),
-    startLimit: {
-      intervalMs:
-        startLimit(settings, 'span', ['StartLimitIntervalSec', 'StartLimitInterval']) ?? START_LIMIT.intervalMs,
-      burst: startLimit(settings, 'count', ['StartLimitBurst']) ?? START_LIMIT.burst,
-    },
+    startLimit: readStartLimit(settings),
   }
-  checkConsistent(service, busName)
+  checkConsistent(service, busName, settings)
   return service
-}
-
-/** Settings that systemd does not pass over when they make no sense, and what makes sense there. */
-const STRICT: Readonly<Record<string, RegExp>> = {
-  ...{ WorkingDirectory: /^(?:-.*|~|\/.*)?$/, RootDirectory: /^(?:-.*|\/.*)?$/ },
-  ...{ User: /^[^:/]*$/, Group: /^[^:/]*$/, SupplementaryGroups: /^[^:/]*$/ },
-}
-
-/** @throws BadSetting */
-function checkStrict(settings: Settings, expand: Expand): void {
-  for (const { name, value } of settings.among('Service', STRICT)) {
-    if (!STRICT[name]?.test(expand(value) ?? ':')) throw new BadSetting(`${name}=${value} makes no sense`)
-  }
-  // nobody asks for a reload here, and yet these have to be command lines
-  for (const value of settings.list('Service', 'ExecReload')) commandLines(value, expand)
 }
 
 /** Without a word a service is what its other settings make of it. */
@@ -138,16 +125,17 @@ function unsaidType(commands: Service['commands'], busName: string | undefined):
 /** 0 is no limit: these settings had it so before there was `infinity`. */
 const limited = (ms: number | undefined): number | undefined => (ms === 0 ? Infinity : ms)
 
-/** The start limit's settings were the service's own once. */
-function startLimit(settings: Settings, kind: 'span' | 'count', names: readonly string[]): number | undefined {
-  for (const section of ['Unit', 'Service']) {
-    for (const name of names) {
-      const value = settings[kind](section, name)
-      if (value !== undefined) return value
-    }
-  }
-  return undefined
-}
+/** Its newer name, `StartLimitIntervalSec=`, was never taken under `[Service]`. */
+const readStartLimit = (settings: Settings): Service['startLimit'] => ({
+  intervalMs:
+    settings.moved(
+      settings.span('Unit', 'StartLimitIntervalSec', 'StartLimitInterval'),
+      settings.span('Service', 'StartLimitInterval'),
+    ) ?? START_LIMIT.intervalMs,
+  burst:
+    settings.moved(settings.count('Unit', 'StartLimitBurst'), settings.count('Service', 'StartLimitBurst')) ??
+    START_LIMIT.burst,
+})
 
 function readCommands(settings: Settings, expand: Expand): Service['commands'] {
   const of = (role: ProcessRole): readonly CommandLine[] =>
@@ -162,37 +150,30 @@ function readCommands(settings: Settings, expand: Expand): Service['commands'] {
   }
 }
 
-function readEnvironment(settings: Settings, expand: Expand): Service['environment'] {
-  const environment: Record<string, string> = {}
-  for (const { text } of settings.list('Service', 'Environment').flatMap((value) => wordsOf(value).words)) {
-    const [, name, value] = /^([A-Za-z_]\w*)=(.*)$/s.exec(expand(text) ?? '') ?? []
-    if (name !== undefined) environment[name] = value as string
-  }
-  return environment
-}
-
-function readEnvironmentFiles(settings: Settings, expand: Expand): Service['environmentFiles'] {
-  return settings.list('Service', 'EnvironmentFile').flatMap((value) => {
-    const [, dash, path] = /^(-?)(\/.*)$/s.exec(expand(value) ?? '') ?? []
-    return path === undefined ? [] : [{ path, mayBeMissing: dash === '-' }]
-  })
-}
-
 /** @throws BadSetting */
-function checkConsistent(service: Service, busName: string | undefined): void {
-  const { type, commands, remainsAfterExit, restart, restartAlways } = service
+function checkConsistent(service: Service, busName: string | undefined, settings: Settings): void {
+  const { type, commands, killMode, remainsAfterExit, restart, restartAlways } = service
   const { main, stop } = commands
-  if (main.length === 0 && stop.length === 0) throw new BadSetting('the service has neither ExecStart nor ExecStop')
+  const onlyActs = main.length === 0 && (settings.list('Unit', 'SuccessAction').at(-1) ?? 'none') !== 'none'
+  if (main.length === 0 && stop.length === 0 && !onlyActs)
+    throw new BadSetting('the service has neither ExecStart nor ExecStop')
   if (type !== 'oneshot' && main.length === 0) throw new BadSetting('only a service of Type=oneshot needs no ExecStart')
   if (type !== 'oneshot' && main.length > 1) {
     throw new BadSetting('only a service of Type=oneshot may have more than one ExecStart')
   }
-  if (main.length === 0 && !remainsAfterExit) throw new BadSetting('without ExecStart it needs RemainAfterExit=yes')
+  if (main.length === 0 && !remainsAfterExit && !onlyActs)
+    throw new BadSetting('without ExecStart it needs RemainAfterExit=yes')
   if (type === 'oneshot' && (restart === 'always' || restart === 'on-success')) {
     throw new BadSetting(`Restart=${restart} is not allowed for a service of Type=oneshot`)
   }
-  if (type === 'oneshot' && restartAlways !== NO_ENDS) {
+  if (type === 'oneshot' && restartAlways.codes.size + restartAlways.signals.size > 0) {
     throw new BadSetting('RestartForceExitStatus is not allowed for a service of Type=oneshot')
+  }
+  if (type === 'oneshot' && settings.list('Service', 'ExitType').at(-1) === 'cgroup') {
+    throw new BadSetting('ExitType=cgroup is not allowed for a service of Type=oneshot')
+  }
+  if ((killMode === 'process' || killMode === 'none') && settings.list('Service', 'PAMName').length > 0) {
+    throw new BadSetting(`KillMode=${killMode} is not allowed beside PAMName`)
   }
   if (type === 'dbus' && busName === undefined) throw new BadSetting('a service of Type=dbus needs a BusName')
 }

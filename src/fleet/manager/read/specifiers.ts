@@ -13,8 +13,9 @@ export type Expand = (text: string) => string | undefined
 
 /** What is the same for every unit of the system's own manager. */
 const FIXED: Readonly<Record<string, string>> = {
-  ...{ '%': '%', a: 'x86-64', C: '/var/cache', d: '', E: '/etc', g: 'root', G: '0', h: '/root', L: '/var/log' },
+  ...{ '%': '%', a: 'x86-64', C: '/var/cache', E: '/etc', g: 'root', G: '0', h: '/root', L: '/var/log' },
   ...{ s: '/bin/sh', S: '/var/lib', t: '/run', T: '/tmp', u: 'root', U: '0', V: '/var/tmp', Y: '/run/fleet/units' },
+  ...{ r: '/system.slice', R: '' },
 }
 
 /** Fields of os-release(5). */
@@ -34,6 +35,12 @@ export function specifiersOf(unit: UnitName, files: MachineFiles): Expand {
     return isKnown ? expanded : undefined
   }
 }
+
+/** The same for the name of a unit, which takes none that may stand for a slash. */
+export const inNames =
+  (expand: Expand): Expand =>
+  (text) =>
+    /%[^aAbBgGHijlmMnNopquUvwW]/.test(text) ? undefined : expand(text)
 
 function ofUnit(unit: UnitName, letter: string): string | undefined {
   const { stem = unit, prefix = unit, instance = '' } = nameInfo(unit) ?? {}
@@ -57,6 +64,10 @@ function ofUnit(unit: UnitName, letter: string): string | undefined {
       return unescaped(last)
     case 'f':
       return `/${unescaped(instance === '' ? prefix : instance)}`
+    case 'c':
+      return `/system.slice/${unit}`
+    case 'd':
+      return `/run/credentials/${unit}`
     case 'y':
       return `/run/fleet/units/${unit}`
     default:

@@ -4,23 +4,35 @@
 
 import type { UnitName } from '../../unit.ts'
 import type { Settings } from './settings.ts'
-import type { Expand } from './specifiers.ts'
+import { type Expand, inNames } from './specifiers.ts'
+import { unitNamed } from './values.ts'
 
-/** Unless its file says which, the service of its name. */
-export const triggered = (unit: UnitName, said: UnitName | undefined): UnitName =>
-  said ?? `${unit.slice(0, unit.lastIndexOf('.'))}.service`
+/** Unless its file says which, the service of its name. Undefined: it is of none of these types. */
+export function readTriggered(unit: UnitName, settings: Settings, expand: Expand): UnitName | undefined {
+  const dot = unit.lastIndexOf('.')
+  const section = SECTIONS.get(unit.slice(dot))
+  if (section === undefined) return undefined
+  return saidIn(section, unit, settings, inNames(expand)) ?? `${unit.slice(0, dot)}.service`
+}
 
-/** Where each type says which. */
-const SAID_IN: ReadonlyMap<string, readonly [section: string, option: string]> = new Map([
-  ['.timer', ['Timer', 'Unit']],
-  ['.path', ['Path', 'Unit']],
-  ['.socket', ['Socket', 'Service']],
+const SECTIONS: ReadonlyMap<string, string> = new Map([
+  ['.timer', 'Timer'],
+  ['.path', 'Path'],
+  ['.socket', 'Socket'],
 ])
 
-/** Undefined: it is of none of these types. */
-export function readTriggered(unit: UnitName, settings: Settings, expand: Expand): UnitName | undefined {
-  const saidIn = SAID_IN.get(unit.slice(unit.lastIndexOf('.')))
-  return saidIn && triggered(unit, settings.last(saidIn[0], [saidIn[1]], expand))
+/** Of several, a socket takes the last and the others the first. */
+function saidIn(section: string, unit: UnitName, settings: Settings, expand: Expand): UnitName | undefined {
+  const other = (word: string): UnitName | undefined => (word === unit ? undefined : unitNamed(word, unit))
+  if (section === 'Socket') {
+    return settings.last(
+      section,
+      ['Service'],
+      (word) => (/(?<!@)\.service$/.test(word) ? other(word) : undefined),
+      expand,
+    )
+  }
+  return settings.among(section, { Unit: true }).flatMap((option) => settings.read(option, other, expand) ?? [])[0]
 }
 
 /** Such a socket listens without a service, and makes an instance of a template for each connection. */

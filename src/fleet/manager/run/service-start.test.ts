@@ -94,9 +94,10 @@ describe('a start', () => {
     bench.pass(100)
     bench.do(bench.manager.stop(A))
     bench.pass(50)
+    const always = { PATH: expect.stringContaining('/usr/bin'), LANG: 'C.UTF-8' }
     expect(bench.commands.map(({ command: { argv, environment } }) => [argv, environment])).toEqual([
-      [['/bin/sleep', '1'], { WHO: 'the world' }],
-      [['/bin/echo', 'the world'], { WHO: 'the world', MAINPID: 'p1' }],
+      [['/bin/sleep', '1'], { ...always, WHO: 'the world' }],
+      [['/bin/echo', 'the world'], { ...always, WHO: 'the world', MAINPID: 'p1', SERVICE_RESULT: 'success' }],
     ])
   })
 })

@@ -3,15 +3,16 @@
 // Source: systemd.service(5), "ExecStart=" to "TimeoutStopSec="; src/core/service.c.
 
 import { now, type Program } from '../../../runtime/operation.ts'
-import { isThere } from '../machine-files.ts'
 import type { SystemdState } from '../manager.ts'
-import { type Exit, feedsWatchdog, type ProcessRole, type Signal } from '../processes.ts'
-import { type CommandLine, expandedArgv, unsetIn } from '../read/command-line.ts'
+import { type Exit, feedsWatchdog, type ProcessRole } from '../processes.ts'
+import type { CommandLine } from '../read/command-line.ts'
 import type { ServiceDefinition } from '../read/definition.ts'
-import { assignments } from '../read/environment-file.ts'
 import type { Service, ServiceType } from '../read/service.ts'
+import { expandedArgv, unsetIn, type Variables } from '../read/variables.ts'
+import type { Signal } from '../signals.ts'
 import type { ConditionVariable } from './condition-variable.ts'
 import { type Result, resultOfCommand, resultOfCondition, resultOfDaemon } from './result.ts'
+import { environmentOf, invocationOf, ofEnd, type StartEnvironment } from './start-environment.ts'
 import type { UnitProcess, UnitProcesses } from './unit-processes.ts'
 import type { RunContext } from './unit-run.ts'
 
@@ -33,6 +34,8 @@ export interface Outcome {
   readonly result: Result
   /** Why, in the words of whoever failed. */
   readonly says: string
+  /** How its main process has ended; of a oneshot, the last. */
+  readonly exit?: Exit | undefined
 }
 
 /** The state while commands of a kind run. */
@@ -50,10 +53,14 @@ const STARTS_BY: { readonly [Type in ServiceType]?: 'notify' | 'dbus' | 'fork' }
   ...{ notify: 'notify', dbus: 'dbus', forking: 'fork' },
 }
 
+const NO_ENVIRONMENT: StartEnvironment = { variables: {}, hasOthers: false }
+
 export class ServiceStart {
   readonly #unit: StartedUnit
-  #environment: Readonly<Record<string, string>> = {}
-  #hasOtherVariables = false
+  #environment = NO_ENVIRONMENT
+  #startedAt = 0
+  /** Its main process, or the latest of a oneshot. */
+  #main: UnitProcess | undefined
   /** The first thing that went wrong. */
   #result: Result = 'success'
   #says = ''
@@ -64,32 +71,18 @@ export class ServiceStart {
 
   /** @throws Fenced, and leaves behind what runs */
   *run(): Program<Outcome> {
-    if (this.#readEnvironment()) {
-      if ((yield* this.#commands('condition')) && (yield* this.#commands('start-pre'))) {
-        if (this.#service.type === 'oneshot') yield* this.#oneshot()
-        else yield* this.#daemon()
-      }
-      yield* this.#endProcesses('stop-sigterm', 'stop-sigkill')
-      yield* this.#commands('stop-post')
-      yield* this.#endProcesses('final-sigterm', 'final-sigkill')
-    }
-    return { result: this.#result, says: this.#says }
-  }
-
-  /** False: a required file is missing. One of which nothing is known is there, and has the variables that the unit lacks. */
-  #readEnvironment(): boolean {
-    const { environment, environmentFiles } = this.#service
+    const environment = environmentOf(this.#service, this.#unit.around.files)
+    if (typeof environment === 'string') return { result: 'resources', says: environment }
     this.#environment = environment
-    for (const { path, mayBeMissing } of environmentFiles) {
-      const { files } = this.#unit.around
-      if (!mayBeMissing && isThere(path, files) === false) {
-        this.#note('resources', `there is no file ${path}`)
-        return false
-      }
-      this.#hasOtherVariables ||= !Object.hasOwn(files, path) && isThere(path, files) !== false
-      this.#environment = { ...this.#environment, ...assignments(files[path] ?? '') }
+    this.#startedAt = yield* now()
+    if ((yield* this.#commands('condition')) && (yield* this.#commands('start-pre'))) {
+      if (this.#service.type === 'oneshot') yield* this.#oneshot()
+      else yield* this.#daemon()
     }
-    return true
+    yield* this.#endProcesses('stop-sigterm', 'stop-sigkill')
+    yield* this.#commands('stop-post')
+    yield* this.#endProcesses('final-sigterm', 'final-sigkill')
+    return { result: this.#result, says: this.#says, exit: this.#main?.exit }
   }
 
   *#oneshot(): Program<void> {
@@ -107,11 +100,12 @@ export class ServiceStart {
     this.#unit.main = main
     if ((yield* this.#hasStarted(main)) && (yield* this.#commands('start-post'))) {
       yield* this.#serve(main)
+      const isOverdue = this.#result === 'timeout'
       this.#noteMain(main, command)
-      // ExecStop also runs after the service has ended well by itself, to clean up
+      // ExecStop also runs after the service has ended well by itself, to clean up, and when its time is up
       if (this.#result === 'watchdog')
         yield* this.#endProcesses('stop-watchdog', 'stop-sigkill', this.#service.watchdogSignal)
-      else if (this.#result === 'success' || this.#unit.stopAsked) yield* this.#commands('stop')
+      else if (this.#result === 'success' || isOverdue || this.#unit.stopAsked) yield* this.#commands('stop')
     }
     yield* this.#endProcesses('stop-sigterm', 'stop-sigkill')
     this.#noteMain(main, command)
@@ -189,26 +183,38 @@ export class ServiceStart {
     if (!process.exit) return false
     const resultOf = role === 'condition' ? resultOfCondition : resultOfCommand
     const result = command.ignoresFailure ? 'success' : resultOf(process.exit, clean)
-    if (result !== 'success') this.#note(result, this.#whyEnded(command, process.exit))
+    if (result !== 'success') this.#note(result, this.#whyEnded(role, command, process.exit))
     return result === 'success'
   }
 
   /** A text: it could not be started, for this reason. */
   *#begin(role: ProcessRole, command: CommandLine): Program<UnitProcess | string> {
-    const { around, changes, processes, main } = this.#unit
+    const { around, changes, processes } = this.#unit
     yield* changes.until(() => true, Infinity) // throws past the unit's deadline
     const { hash, service } = around.definition()
     const isDaemon = role === 'main' && service.type !== 'oneshot'
-    const environment = main && !main.exit ? { ...this.#environment, MAINPID: main.id } : this.#environment
-    const hasOtherVariables = this.#hasOtherVariables
+    const environment = this.#variablesOf(role, command)
+    const hasOtherVariables = this.#environment.hasOthers
     const argv = expandedArgv(command, environment, hasOtherVariables)
     const what = {
       ...{ unit: around.name, hash, role, argv, environment, hasOtherVariables },
       accounts: service.accounts,
+      stopSignal: service.killSignal,
       oneshot: service.type === 'oneshot',
       startsBy: isDaemon ? STARTS_BY[service.type] : undefined,
     }
-    return yield* processes.start(what, isDaemon ? () => this.#answered() : undefined)
+    const process = yield* processes.start(what, isDaemon ? () => this.#answered() : undefined)
+    if (role === 'main' && typeof process !== 'string') this.#main = process
+    return process
+  }
+
+  #variablesOf(role: ProcessRole, { argv }: CommandLine): Variables {
+    const { around, main } = this.#unit
+    const invocation = invocationOf(around.name, this.#startedAt, argv)
+    const running = main && !main.exit ? { MAINPID: main.id } : undefined
+    const end = role === 'stop' || role === 'stop-post' ? ofEnd(this.#result, this.#main?.exit) : undefined
+    const { variables } = this.#environment
+    return (invocation ?? running ?? end) ? { ...invocation, ...running, ...end, ...variables } : variables
   }
 
   *#answered(): Program<void> {
@@ -219,10 +225,11 @@ export class ServiceStart {
   /** All processes of a unit are known here, so every KillMode but `none` has the same effect. */
   *#endProcesses(terminating: string, killing: string, first?: Signal): Program<void> {
     const { enter, changes, processes } = this.#unit
-    const { killMode, killSignal, sendsKill, stopTimeoutMs } = this.#service
+    const { killMode, killSignal, sendsHangUp, sendsKill, stopTimeoutMs } = this.#service
     if (processes.none || killMode === 'none') return
     yield* enter('deactivating', terminating)
     yield* processes.signal(first ?? killSignal)
+    if (sendsHangUp) yield* processes.signal('HUP')
     if (yield* changes.until(() => processes.none, (yield* now()) + stopTimeoutMs)) return
     this.#note('timeout', 'it did not end in time')
     if (!sendsKill) return
@@ -241,13 +248,13 @@ export class ServiceStart {
 
   #noteMain({ exit }: UnitProcess, command: CommandLine): void {
     if (exit && !command.ignoresFailure) {
-      this.#note(resultOfDaemon(exit, this.#service.clean), this.#whyEnded(command, exit))
+      this.#note(resultOfDaemon(exit, this.#service.clean), this.#whyEnded('main', command, exit))
     }
   }
 
   /** A variable that is not set is often the cause, and the program cannot know of it. */
-  #whyEnded(command: CommandLine, exit: Exit): string {
-    const unset = this.#hasOtherVariables ? [] : unsetIn(command, this.#environment)
+  #whyEnded(role: ProcessRole, command: CommandLine, exit: Exit): string {
+    const unset = this.#environment.hasOthers ? [] : unsetIn(command, this.#variablesOf(role, command))
     return wordsFor(command, exit) + (unset.length === 0 ? '' : ` (not set: ${unset.join(', ')})`)
   }
 

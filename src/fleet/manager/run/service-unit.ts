@@ -6,7 +6,6 @@
 
 import { now, type Program } from '../../../runtime/operation.ts'
 import type { SystemdState } from '../manager.ts'
-import type { Exit } from '../processes.ts'
 import type { ServiceDefinition } from '../read/definition.ts'
 import type { Service } from '../read/service.ts'
 import { ConditionVariable, Fenced } from './condition-variable.ts'
@@ -134,11 +133,10 @@ export class ServiceUnit implements UnitRun {
         if (this.isAtStartLimit) return yield* this.#refuse()
         this.#unit.main = undefined
         this.#last = yield* new ServiceStart(this.#unit).run()
-        const { result, says } = this.#last
+        const { result, says, exit } = this.#last
         if (result === 'exec-condition') return 'success'
         if (result !== 'success') yield* around.failed(result, says)
-        if (this.#unit.stopAsked || around.isToStop() || !restartsAfter(this.#service, result, this.#mainExit))
-          return result
+        if (this.#unit.stopAsked || around.isToStop() || !restartsAfter(this.#service, result, exit)) return result
         yield* this.#enter('activating', 'auto-restart')
         yield* around.came(result === 'success' ? 'ends' : 'fails') // systemd passes through that state on the way here
         yield* changes.until(() => this.#unit.stopAsked, (yield* now()) + this.#service.restartMs)
@@ -175,10 +173,6 @@ export class ServiceUnit implements UnitRun {
     const failed = result === 'success' ? 'start-limit-hit' : result
     yield* this.#unit.around.failed(failed, says === '' ? TOO_OFTEN : `${says.replace(/\.$/, '')}, and ${TOO_OFTEN}`)
     return failed
-  }
-
-  get #mainExit(): Exit | undefined {
-    return this.#unit.main?.exit
   }
 
   get #service(): Service {

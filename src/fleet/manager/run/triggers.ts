@@ -4,7 +4,7 @@
 
 import { nextTime } from '../read/calendar.ts'
 import type { Definition } from '../read/definition.ts'
-import { isThere } from '../machine-files.ts'
+import { isFound } from '../machine-files.ts'
 import type { MachineFiles } from '../manager.ts'
 import type { TimerBase } from '../read/timer.ts'
 import type { Times, Trigger } from './trigger-unit.ts'
@@ -45,7 +45,7 @@ export const pathTrigger =
   (files: MachineFiles) =>
   ({ path }: PathDefinition): Trigger => ({
     unit: path.unit,
-    next: ({ now }) => (path.whereThere.some((each) => isThere(each, files) === true) ? now : Infinity),
+    next: ({ now }) => (path.whereThere.some((each) => isFound(each, files)) ? now : Infinity),
     over: 'waiting',
     limit: path.limit,
   })

@@ -11,9 +11,9 @@ import {
   fenceProcess,
   type ProcessId,
   signal,
-  type Signal,
   startProcess,
 } from '../processes.ts'
+import type { Signal } from '../signals.ts'
 import type { ConditionVariable } from './condition-variable.ts'
 
 export interface UnitProcess {

@@ -1,7 +1,8 @@
 // What a world brings to the contract of command lines, and what all promises are written with.
 
 import { expect, test } from '@jest/globals'
-import type { Exit, Signal } from '../../../fleet/manager/processes.ts'
+import type { Exit } from '../../../fleet/manager/processes.ts'
+import type { Signal } from '../../../fleet/manager/signals.ts'
 
 /** A command that was started, and may run still. */
 export interface StartedCommand {

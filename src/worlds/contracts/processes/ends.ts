@@ -1,7 +1,8 @@
 // What is promised of the end of a process.
 
 import { expect } from '@jest/globals'
-import { type Exit, type ProcessId, signal, type Signal } from '../../../fleet/manager/processes.ts'
+import { type Exit, type ProcessId, signal } from '../../../fleet/manager/processes.ts'
+import type { Signal } from '../../../fleet/manager/signals.ts'
 import { type Program, sleep } from '../../../runtime/operation.ts'
 import { CLEARLY_MS, command, type Ended, ended, livesAfter, type ProcessBench, promise, started } from './bench.ts'
 

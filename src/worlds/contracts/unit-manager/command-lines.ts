@@ -1,7 +1,7 @@
 // What is promised of the words in a command line: `test` says whether they came out as they should.
 
 import { expect } from '@jest/globals'
-import { promise, service, type Trial, unit, type UnitMachine } from './bench.ts'
+import { BRIEFLY, CLEARLY_MS, promise, service, type Trial, unit, type UnitMachine } from './bench.ts'
 
 const TEST = 'ExecStart=/usr/bin/test'
 
@@ -42,6 +42,44 @@ export function commandLinePromises(machine: () => UnitMachine): void {
     await holds(on, a, service(...given, ...checks(...comparisons)))
   })
 
+  promise('whatever follows a dollar sign is taken for the name of a variable', machine, async (on) => {
+    const given = ['Environment=P=80 "OPEN=\'a b" TAB=a\\\\tb']
+    const comparisons = [
+      ...['a = $P:80 a', 'a = $P/x a', 'a = "$P x" a', 'a = $1 a', 'a = $(date) a', '${P}:80 = 80:80'],
+      ...['x${P%%0} = x', 'x${#P} = x', 'x${P:-3} = x$${P:-3}', 'x${Q:-${P}} = x$${Q:-80}', 'x${P = x$${P'],
+      ...['$OPEN = "a b"', '$TAB = atb'],
+    ]
+    await holds(on, on.name('a.service'), service(...given, ...checks(...comparisons)))
+    const lost = on.name('lost.service')
+    await on.launch(lost, service('Environment=RUN=/bin/sleep', "ExecStart=/bin/sh -c '$RUN infinity'"))
+    await on.reaches(lost, 'failed/failed')
+  })
+
+  promise('systemd sets variables of its own', machine, async (on) => {
+    const [plain, own] = [on.name('plain.service'), on.name('own.service')]
+    const unset = ['Environment=A=1 B=2 C=3', 'UnsetEnvironment=A B=2 C=4']
+    await holds(
+      on,
+      plain,
+      service(...unset, ...checks('-n ${PATH}', '-n ${INVOCATION_ID}', 'x${HOME}${USER}${A}${B}${C} = x3')),
+    )
+    const folders = `${on.name('a')} ${on.name('b')}`
+    const comparisons = [
+      '${HOME} = /root',
+      '${USER} = root',
+      `\${RUNTIME_DIRECTORY} = /run/${folders.replace(' ', ':/run/')}`,
+    ]
+    await holds(on, own, service('User=root', `RuntimeDirectory=${folders}`, ...checks(...comparisons)))
+  })
+
+  promise('the commands of a stop are told how the service has ended', machine, async (on) => {
+    const a = on.name('a.service')
+    const told = 'ExecStopPost=/usr/bin/test ${SERVICE_RESULT}/${EXIT_CODE}/${EXIT_STATUS} = exit-code/exited/3'
+    await on.put({ [a]: service('ExecStart=/usr/bin/app --exit 3', told, `ExecStopPost=${BRIEFLY}`) })
+    // the second is run only after the first has ended well
+    expect(await on.takes('start', a, 'failed/failed')).toBeGreaterThanOrEqual(CLEARLY_MS)
+  })
+
   promise('a file of the environment that has to be there is missed', machine, async (on) => {
     const a = on.name('a.service')
     await on.launch(a, service(`EnvironmentFile=${NOWHERE}`, 'ExecStart=/bin/true'))
@@ -68,6 +106,35 @@ export function commandLinePromises(machine: () => UnitMachine): void {
     await on.until('it is to be tried', () => on.unit(unmet)?.started === true)
     expect([on.shown(unmet), await on.results(unmet)]).toEqual(['inactive/dead', []])
   })
+
+  promise(
+    'a condition may ask for the name of the machine, and for what kind of thing a path is',
+    machine,
+    async (on) => {
+      const { hostName } = on.machine
+      const met = [
+        [
+          `ConditionHost=${hostName.slice(0, 1).toUpperCase()}*`,
+          'ConditionHost=%m',
+          'ConditionHost=!other',
+          'ConditionUser=root',
+        ],
+        ['ConditionPathIsDirectory=!/etc/environment', 'ConditionPathExists=/etc//environment/'],
+        ['ConditionPathExists=!/usr/local/bin/not-installed'],
+        ['ConditionKernelVersion=|>1', `ConditionPathExists=|${NOWHERE}`],
+        [`ConditionPathExists=${NOWHERE}`, 'ConditionMemory='],
+      ]
+      for (const [index, lines] of met.entries())
+        await holds(on, on.name(`met${index}.service`), unit(lines, ...checks('a = a')))
+      const unmet = ['Host=other', `Host=!${hostName}`, 'User=core', 'FileNotEmpty=/etc', 'PathExistsGlob=!/etc/env*']
+      for (const [index, line] of unmet.entries()) {
+        const name = on.name(`unmet${index}.service`)
+        await on.launch(name, unit([`Assert${line}`], ...checks('a = a')))
+        await on.until('it is to be tried', () => on.unit(name)?.started === true)
+        expect([line, on.shown(name), await on.results(name)]).toEqual([line, 'inactive/dead', ['assert']])
+      }
+    },
+  )
 
   promise(
     'an assertion that does not hold fails the start, and that of whoever requires the unit',

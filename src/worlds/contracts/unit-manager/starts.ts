@@ -24,6 +24,54 @@ export function startPromises(machine: () => UnitMachine): void {
     expect([await on.results(well), await on.results(badly), await on.results(known)]).toEqual([[], ['exit-code'], []])
   })
 
+  promise('an exit code by its name keeps a oneshot from being restarted', machine, async (on) => {
+    const a = on.name('a.service')
+    const again = ['Restart=on-failure', 'RestartSec=600', 'RestartPreventExitStatus=NOTCONFIGURED']
+    await on.launch(a, service('Type=oneshot', 'ExecStart=/usr/bin/app --exit 6', ...again))
+    await on.reaches(a, 'failed/failed')
+  })
+
+  promise('the start limit is not lifted by StartLimitIntervalSec= under [Service]', machine, async (on) => {
+    const a = on.name('a.service')
+    await on.launch(
+      a,
+      service('ExecStart=/bin/false', 'Restart=always', 'StartLimitIntervalSec=0', 'StartLimitBurst=1'),
+    )
+    await on.reaches(a, 'failed/failed')
+  })
+
+  promise('what the script of a forking service leaves in the background is the service', machine, async (on) => {
+    const a = on.name('a.service')
+    await on.launch(
+      a,
+      service('Type=forking', `ExecStart=/bin/sh -c 'nohup /usr/bin/app --port ${APP_PORT} >/dev/null &'`),
+    )
+    await on.reaches(a, 'active/running')
+    await on.serves(true)
+    await on.takes('stop', a, 'inactive/dead')
+    await on.serves(false)
+  })
+
+  promise('a script may say that it has started, and that it is alive', machine, async (on) => {
+    const a = on.name('a.service')
+    const script = 'systemd-notify --ready; while true; do systemd-notify WATCHDOG=1; sleep 0.2; done'
+    await on.launch(a, service('Type=notify', 'NotifyAccess=all', 'WatchdogSec=4', `ExecStart=/bin/sh -c '${script}'`))
+    await on.reaches(a, 'active/running')
+    await on.pass(4_000 + CLEARLY_MS)
+    expect(on.shown(a)).toBe('active/running')
+  })
+
+  promise('what is built into a shell is no program, and the shell of a machine is bash', machine, async (on) => {
+    const [bare, script] = [on.name('bare.service'), on.name('script.service')]
+    await on.launch(bare, service('ExecStartPre=source /etc/environment', SLEEPS))
+    await on.launch(
+      script,
+      service("ExecStartPre=/bin/sh -c 'source /etc/environment && [[ a == a ]] && sudo true'", SLEEPS),
+    )
+    await on.reaches(bare, 'failed/failed')
+    await on.reaches(script, 'active/running')
+  })
+
   promise('a command that fails before the start ends it, unless it may', machine, async (on) => {
     const [strict, lenient] = [on.name('strict.service'), on.name('lenient.service')]
     await on.launch(strict, service('ExecStartPre=/bin/false', `ExecStart=/usr/bin/app --port ${APP_PORT}`))

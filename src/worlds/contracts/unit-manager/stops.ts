@@ -64,6 +64,37 @@ export function stopPromises(machine: () => UnitMachine): void {
     await on.reaches(a, 'inactive/dead')
   })
 
+  promise('a signal that a process ignores does not end it, but the SIGHUP after it does', machine, async (on) => {
+    const [stays, hungUp, rare] = [on.name('stays.service'), on.name('hung-up.service'), on.name('rare.service')]
+    await on.launch(stays, service(SLEEPS, 'KillSignal=SIGWINCH', 'TimeoutStopSec=1'))
+    await on.launch(hungUp, service(SLEEPS, 'KillSignal=SIGWINCH', 'SendSIGHUP=yes', PATIENT))
+    await on.launch(rare, service(SLEEPS, 'KillSignal=SIGRTMIN+3', PATIENT))
+    for (const name of [stays, hungUp, rare]) await on.reaches(name, 'active/running')
+    await on.takes('stop', stays, 'failed/failed')
+    await on.takes('stop', hungUp, 'inactive/dead')
+    await on.takes('stop', rare, 'failed/failed')
+    expect([await on.results(stays), await on.results(rare)]).toEqual([['timeout'], ['signal']])
+  })
+
+  promise('kill ends the main process, and fails where there is none any more', machine, async (on) => {
+    const [plain, script, late] = [on.name('plain.service'), on.name('script.service'), on.name('late.service')]
+    await on.launch(plain, service(SLEEPS, 'KillMode=none', 'ExecStop=/bin/kill -s TERM $MAINPID'))
+    await on.launch(script, service(SLEEPS, 'KillMode=none', "ExecStop=/bin/sh -c 'kill $MAINPID'"))
+    for (const name of [plain, script]) {
+      await on.reaches(name, 'active/running')
+      await on.takes('stop', name, 'inactive/dead')
+      await on.until('its process is to end', () => on.unit(name)?.alive === false)
+    }
+    await on.launch(late, service(`ExecStart=${BRIEFLY}`, 'ExecStop=/bin/kill $MAINPID'))
+    await on.reaches(late, 'failed/failed')
+  })
+
+  promise('a service whose time is up is stopped as its file says', machine, async (on) => {
+    const a = on.name('a.service')
+    await on.launch(a, service(SLEEPS, 'RuntimeMaxSec=1', PATIENT, `ExecStop=${ENDLESSLY}`))
+    await on.reaches(a, 'deactivating/stop')
+  })
+
   promise('KillMode=none leaves alive what does not end by itself, and it is known to be', machine, async (on) => {
     const a = on.name('a.service')
     await on.launch(a, service(SERVES, 'KillMode=none'))

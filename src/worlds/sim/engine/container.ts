@@ -64,6 +64,8 @@ export class Container implements Place {
   /** Whether it is expected to run until it is stopped. An image of which nothing is known does what is expected. */
   isDaemon = true
   isJob: boolean | undefined
+  /** By which the unit of its client is stopped: the client passes it on. */
+  signalOfUnit: string | undefined
   /** Who has last asked for its start. */
   starter: Starter | undefined
   /** The unit, if that was its main process. It is kept over a power cut. */
@@ -95,9 +97,10 @@ export class Container implements Place {
   }
 
   /** What is expected of a client that is attached to it is expected of its program. */
-  runsAs({ isDaemon, isJob }: Order): void {
+  runsAs({ isDaemon, isJob, stopSignal }: Order): void {
     this.isDaemon = isDaemon
     this.isJob = isJob
+    this.signalOfUnit = stopSignal
   }
 
   /** Takes the ports that it publishes. Returns the first that somebody else has. */

@@ -206,6 +206,7 @@ export class Engine {
       healthMs: container.made.healthMs,
       isDaemon: container.isDaemon,
       isJob: container.isJob,
+      stopSignal: container.made.stopSignal === 'TERM' ? container.signalOfUnit : container.made.stopSignal,
     }
     container.program = this.#parts.launch(order, container, watcher)
     if (!container.program) {

@@ -1,5 +1,6 @@
 // What `docker run` and `docker create` ask for.
 
+import { signalNamed } from '../../../fleet/manager/signals.ts'
 import { FlagsInvalid, RUN_FLAGS } from '../../docker-flags.ts'
 import type { Order } from '../programs/running.ts'
 import { isUnknown, nameIn } from '../programs/unknown.ts'
@@ -68,10 +69,7 @@ export function runRequest(args: readonly string[], { environment, unit }: Order
 }
 
 /** `SIGTERM`, `term` and `15` are TERM. */
-export function signalName(text: string): string {
-  const numbers: Readonly<Record<string, string>> = { 1: 'HUP', 2: 'INT', 3: 'QUIT', 9: 'KILL', 15: 'TERM' }
-  return numbers[text] ?? text.toUpperCase().replace(/^SIG/, '')
-}
+export const signalName = (text: string): string => signalNamed(text.toUpperCase()) ?? text.toUpperCase()
 
 /** @throws FlagsInvalid */
 function restartPolicy(text: string): RestartPolicy {

@@ -2,6 +2,7 @@
 
 import type { Behaviour } from '../../../machine/app.ts'
 import type { Answering, Exit } from '../../../fleet/manager/processes.ts'
+import { isFatal } from '../../../fleet/manager/signals.ts'
 import type { Clock } from '../power-timers.ts'
 import type { Ports } from './ports.ts'
 import { exited, guessed, type Place, type Running, type Watcher } from './running.ts'
@@ -11,8 +12,9 @@ export interface App extends Omit<Behaviour, 'serves'> {
   readonly serves?: { readonly port: number | undefined; readonly startMs: number }
   /** The check that shows whether it answers, where that is not its port. */
   readonly passes?: { readonly check: string; readonly afterMs: number }
-  /** It handles INT and QUIT like TERM, and ignores other signals, such as HUP. */
+  /** It handles INT, QUIT and `stopSignal` like TERM, and ignores other signals, such as HUP. */
   readonly isServer?: boolean
+  readonly stopSignal?: string | undefined
   /** Nobody knows that it ends as `ends` says. */
   readonly isGuess?: boolean
 }
@@ -53,9 +55,9 @@ export class AppRun implements Running {
   }
 
   signal(name: string): void {
-    if (this.#over) return
-    const { isServer = false, onTerm } = this.#app
-    const ends = isServer ? ENDING.has(name) : name === 'TERM'
+    const { isServer = false, onTerm, stopSignal } = this.#app
+    const ends = isServer ? ENDING.has(name) || (name === stopSignal && name !== 'KILL') : name === 'TERM'
+    if (this.#over || !(ends || isFatal(name))) return
     if (name !== 'KILL' && (isServer || this.#place.isInit) && !(ends && onTerm.kind !== 'dies')) return
     if (!ends || onTerm.kind === 'dies') return this.#end({ kind: 'killed', signal: name })
     if (onTerm.kind === 'exits') this.#after(onTerm.afterMs, () => this.#end(exited(0)))

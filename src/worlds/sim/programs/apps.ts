@@ -5,7 +5,7 @@ import type { App } from './app-run.ts'
 import type { Order } from './running.ts'
 
 /** What an app does of which this is known; nothing perhaps. */
-export function appOf(spec: AppSpec, { healthMs, startsBy }: Order): App {
+export function appOf(spec: AppSpec, { healthMs, startsBy, stopSignal }: Order): App {
   const { answersAfterMs = 0, check, ends, port, stopMs = 0 } = spec
   const asked =
     startsBy !== undefined
@@ -21,5 +21,6 @@ export function appOf(spec: AppSpec, { healthMs, startsBy }: Order): App {
     ...(asked && { passes: asked }),
     onTerm: { kind: 'exits', afterMs: stopMs },
     isServer: true,
+    stopSignal,
   }
 }

@@ -19,8 +19,9 @@ import { parseScript } from '../shell/syntax.ts'
 import { type App, AppRun } from './app-run.ts'
 import { appOf } from './apps.ts'
 import { isIdle } from './idle.ts'
+import { killRun } from './kill.ts'
 import type { Ports } from './ports.ts'
-import { codeOf, type Order, type Place, type Running, type Watcher } from './running.ts'
+import { atOnce, codeOf, exited, type Order, type Place, type Running, type Watcher } from './running.ts'
 import { type Systemd, systemctlRun } from './systemctl-run.ts'
 import { timed } from './timed-run.ts'
 import { isUnknown } from './unknown.ts'
@@ -67,18 +68,25 @@ export function programsOf(parts: ProgramParts): Launch {
     if (SHELLS.has(name)) {
       const options = shellOptions(argv.slice(1))
       const [first] = options.rest
+      if (options.named.has('c') && first === undefined) return atOnce(watcher, () => NO_SCRIPT)
       const script = options.named.has('c') && first !== undefined ? parseScript(first) : undefined
       const asked = (query: readonly string[]) => printedBy(parts.engine(), query, order.unit)
+      // an endless loop that only does this is not gone through
+      if (script && first?.includes('systemd-notify')) order.notifies?.()
       if (script) return new ShellRun({ ...options, script }, order, { clock, launch, asked }, place, watcher)
       if (!options.named.has('c') && first !== undefined) return launch({ ...order, argv: [first] }, place, watcher)
     }
     const ordering = image === undefined && systemctlRun(name, order, parts.systemd, watcher)
     if (ordering) return ordering
+    const killing = image === undefined && name === 'kill' && killRun(argv.slice(1), parts.systemd, watcher)
+    if (killing) return killing
     const app = appFor(order, name, parts)
     return app && new AppRun(app, parts, place, watcher)
   }
   return launch
 }
+
+const NO_SCRIPT = exited(2, 'the shell has -c and no script')
 
 /** Commands of `docker` that are unknown programs here: a plugin, whose file nobody reads, and those that follow for ever. */
 const APART_FROM_ENGINE: ReadonlySet<string> = new Set(['compose', 'events', 'stats'])

@@ -2,6 +2,7 @@
 // command in a shell's script.
 
 import type { Answering, Exit } from '../../../fleet/manager/processes.ts'
+import { type Signal, signalNumber } from '../../../fleet/manager/signals.ts'
 import type { UnitName } from '../../../fleet/unit.ts'
 
 export interface Running {
@@ -44,6 +45,8 @@ export interface Order {
   readonly leadsToContainer?: boolean
   /** How it is to say that it has started: see Command. */
   readonly startsBy?: string | undefined
+  /** By which its unit or its container is stopped. */
+  readonly stopSignal?: Signal | undefined
   /** Of its container, if it has one; without arguments what runs is the image's own program. */
   readonly image?: string
   /** How long it is between two looks of the container's engine at its health; milliseconds. */
@@ -76,8 +79,11 @@ export const exited = (code: number, says?: string): Exit => ({
 
 export const guessed = (code: number): Exit => ({ ...exited(code), isGuess: true })
 
-/** As a shell has it, and a container. */
-export const codeOf = (exit: Exit): number =>
-  exit.kind === 'exited' ? exit.code : 128 + (SIGNAL_NUMBERS[exit.signal] ?? 0)
+/** A program that does one thing, and ends before any signal can reach it. */
+export const atOnce = (watcher: Watcher, act: () => Exit): Running => ({
+  begin: () => watcher.ended(act()),
+  signal: () => {},
+})
 
-const SIGNAL_NUMBERS: Readonly<Record<string, number>> = { HUP: 1, INT: 2, QUIT: 3, KILL: 9, TERM: 15 }
+/** As a shell has it, and a container. */
+export const codeOf = (exit: Exit): number => (exit.kind === 'exited' ? exit.code : 128 + signalNumber(exit.signal))

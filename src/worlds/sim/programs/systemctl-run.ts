@@ -14,6 +14,8 @@ export interface Systemd {
   call(call: SystemctlCall | RebootCall): void
   /** Signals all processes of a unit. */
   kill(unit: UnitName, signal: string): void
+  /** Signals one of them, as `$MAINPID` names it. False: it is not there. */
+  signal(process: string, signal: string): boolean
 }
 
 const VERBS: readonly SystemctlCall['verb'][] = ['start', 'stop', 'restart', 'try-restart']

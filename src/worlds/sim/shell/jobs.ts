@@ -30,6 +30,11 @@ export class Jobs {
     this.#all = outer ? outer.#all : new Map()
   }
 
+  /** By their ids. */
+  get running(): readonly string[] {
+    return [...this.#running].map(({ id }) => id)
+  }
+
   add(): Job {
     const job: Job = {
       id: `${SHELL_ID + 1 + this.#all.size}`,

@@ -2,6 +2,7 @@
 // signalled with it, as all that belongs to a unit is.
 
 import type { Answering, Exit } from '../../../fleet/manager/processes.ts'
+import { isFatal } from '../../../fleet/manager/signals.ts'
 import type { Clock } from '../power-timers.ts'
 import {
   A_STEP,
@@ -33,6 +34,8 @@ export interface Invocation extends ShellOptions {
   readonly script: Node
 }
 
+const SAYS_READY = /^\S*systemd-notify .*(?:--ready|READY=1)/
+
 export class ShellRun implements Running {
   readonly #script: Node
   readonly #order: Order
@@ -50,6 +53,8 @@ export class ShellRun implements Running {
   #successor: Running | undefined
   /** The signal that ends it as soon as its command has ended. */
   #dies: string | undefined
+  /** How it has told systemd that it has started. */
+  #startedBy: string | undefined
   /** While it is leaving only its trap for `EXIT` runs. */
   #state: 'running' | 'leaving' | 'over' = 'running'
 
@@ -85,7 +90,21 @@ export class ShellRun implements Running {
   }
 
   begin(): void {
-    this.#flow().run(this.#script, 'last', ({ exit }) => this.#leave(exit))
+    this.#flow().run(this.#script, 'last', ({ exit }) => this.#atEnd(exit))
+  }
+
+  /** What the script of a forking service has left in the background is the service from then on. */
+  #atEnd(exit: Exit): void {
+    const { image, isDaemon, startsBy } = this.#order
+    const left = startsBy === 'fork' && isDaemon && image === undefined ? this.#scope.jobs.running : []
+    if (left.length === 0 || codeOf(exit) !== 0 || this.#dies !== undefined) return this.#leave(exit)
+    this.#hasStarted()
+    this.#scope.jobs.wait(left, (end) => this.#leave(end))
+  }
+
+  #hasStarted(): void {
+    this.#startedBy = this.#order.startsBy
+    this.#tell()
   }
 
   signal(name: string): void {
@@ -93,6 +112,7 @@ export class ShellRun implements Running {
     if (this.#successor) return this.#successor.signal(name)
     if (name !== 'KILL' && this.#scope.traps.has(name)) return this.#catch(name)
     if (name !== 'KILL' && this.#place.isInit) return
+    if (!isFatal(name)) return this.#passOn(name)
     this.#dies = name
     if (name === 'KILL') return this.#end({ kind: 'killed', signal: name })
     this.#signalAll(name)
@@ -128,6 +148,10 @@ export class ShellRun implements Running {
     )
   }
 
+  #passOn(signal: string): void {
+    for (const child of [...this.#children]) child.signal(signal)
+  }
+
   #signalAll(signal: string): void {
     const children = [...this.#children]
     this.#scope.jobs.killAll(signal)
@@ -135,6 +159,7 @@ export class ShellRun implements Running {
   }
 
   #launch({ argv, environment, job, manner }: Launch, done: Done): void {
+    if (this.#order.startsBy === 'notify' && SAYS_READY.test(argv.join(' '))) this.#hasStarted()
     const order: Order = { ...this.#order, argv, environment, ...(manner === 'step' && A_STEP) }
     const replaces = manner === 'last' && this.#scope.traps.size === 0
     let printed: string | undefined
@@ -162,17 +187,23 @@ export class ShellRun implements Running {
     if (this.#state === 'over') return
     if (how === null) this.#answering.delete(command)
     else this.#answering.set(command, how)
-    const all = [...this.#answering.values()]
-    this.#watcher.answers(all.find((each) => each !== 'silent') ?? all[0] ?? null)
+    this.#tell()
   }
 
-  /** Of a shell that a signal ends, only bash runs the trap. */
+  #tell(): void {
+    const all = [...this.#answering.values()]
+    const how = all.find((each) => each !== 'silent') ?? all[0] ?? null
+    this.#watcher.answers(this.#startedBy !== undefined && how !== 'silent' ? { by: this.#startedBy } : how)
+  }
+
+  /** Of a shell that a signal ends, only bash runs the trap, which the `sh` of a machine is. */
   #leave(last: Exit): void {
     if (this.#state !== 'running') return
     this.#state = 'leaving'
     const own = last.kind === 'killed' && !this.#successor ? exited(codeOf(last)) : last
     const exit: Exit = this.#dies === undefined ? own : { kind: 'killed', signal: this.#dies }
-    if (this.#dies !== undefined && !this.#order.argv[0]?.endsWith('bash')) return this.#end(exit)
+    const isBash = (this.#order.image === undefined ? /(?:^|\/)(?:ba)?sh$/ : /bash$/).test(this.#order.argv[0] ?? '')
+    if (this.#dies !== undefined && !isBash) return this.#end(exit)
     this.#flow({ ...this.#process, goesOn: () => this.#state !== 'over' }).leave(exit, (after) =>
       this.#end(this.#dies === undefined ? after : exit),
     )

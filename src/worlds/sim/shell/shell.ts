@@ -3,8 +3,8 @@
 // Source: POSIX.1-2017, XCU 2.9.1, "Simple Commands".
 
 import type { Exit } from '../../../fleet/manager/processes.ts'
-import { signalName } from '../engine/run-request.ts'
 import type { Clock } from '../power-timers.ts'
+import { isOfUnit, killOrderOf } from '../programs/kill.ts'
 import { exited, guessed, type Output } from '../programs/running.ts'
 import { isUnknown } from '../programs/unknown.ts'
 import { BUILT_INS } from './built-ins.ts'
@@ -153,7 +153,7 @@ export class Shell implements Commands {
       case 'wait':
         return this.scope.jobs.wait(args, (exit) => ended({ exit }))
       case 'kill':
-        return ended({ exit: this.#kill(args) })
+        return args.some(isOfUnit) ? this.#process.launch(what, ended) : ended({ exit: this.#kill(args) })
       default:
         return this.#process.launch(what, ended)
     }
@@ -199,8 +199,8 @@ export class Shell implements Commands {
   }
 
   #kill(args: readonly string[]): Exit {
-    const [flag = '', name = 'TERM'] = /^-(?:s )?(\w+) /.exec(args.join(' ')) ?? []
-    const [signal, ids] = [signalName(name), args.slice(flag.split(' ').length - 1)]
+    const { signal, ids } = killOrderOf(args)
+    if (ids.length === 0) return exited(2, 'kill names no process')
     if (signal === '0' || !ids.some((id) => [0, SHELL_ID].includes(Math.abs(Number(id || NaN))))) {
       return this.scope.jobs.kill(ids, signal)
     }
