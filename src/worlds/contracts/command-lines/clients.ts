@@ -6,6 +6,15 @@ import { type CommandBench, promise } from './bench.ts'
 const WRONG_VALUES = [
   ...['--stop-timeout 5s', '--health-interval 5', '-m 1x', '--cpus two', '--pids-limit many', '--add-host db'],
   ...['-w here', '-v /srv:srv', '-v /srv:/srv:rx', '-v /srv:', '-p 80:80/http'],
+  ...[
+    '-v ~/srv:/srv',
+    '-p localhost:8081:80',
+    '--env=',
+    '-e =a',
+    '--dns=',
+    '--ulimit nofile',
+    '--mount type=bind,src=/srv',
+  ],
 ]
 
 export function clientPromises(bench: () => CommandBench): void {
@@ -55,6 +64,7 @@ export function clientPromises(bench: () => CommandBench): void {
     )
     await on.all('0 run --rm --stop-timeout 5 --health-cmd true --health-interval 1m30s -v a1:/a:ro,nocopy IMAGE true')
     await on.all('0 create --rm -m 0.5GB --shm-size 1024 --cpus .5 --add-host db:192.0.2.1 IMAGE true')
+    await on.all('0 run --rm --name= -v :/srv --ulimit nofile=1024:2048 --mount type=tmpfs,dst=/a --dns ::1 IMAGE true')
     for (const wrong of WRONG_VALUES) await on.all(`125 run --rm ${wrong} IMAGE true`)
     await on.all('125 stop -t 5s web', '125 rm --no-such-flag web')
     await on.all('125 run --rm nginx: true', '125 run --rm /nginx true', '125 run --rm Nginx true', '1 pull a:b:c')

@@ -9,6 +9,15 @@ export function containerPromises(bench: () => CommandBench): void {
     await on.all('0 run IMAGE sleep 0.1', '0 run --rm --entrypoint /bin/true IMAGE x')
   })
 
+  promise('also where that ends as soon as it has begun', bench, async (on) => {
+    const scripts = [
+      [`docker run ${on.machine.image} sh -c 'exit 3'`, 3],
+      [`docker run --rm ${on.machine.image} sh -c '[ a = b ] || exit 4'`, 4],
+      [`docker create --name web ${on.machine.image} sh -c 'exit 5' && docker start -a web`, 5],
+    ] as const
+    for (const [script, code] of scripts) expect([script, await on.script(script)]).toEqual([script, code])
+  })
+
   promise('a name that is taken is refused, until its container is gone', bench, async (on) => {
     await on.all('0 run --name web IMAGE true', '125 run --name web IMAGE true', '125 run --rm --name web IMAGE true')
     await on.says('run --name web IMAGE true', /Conflict.*"\/web" is already in use/)

@@ -96,6 +96,7 @@ export class DockerClient implements Running {
 
   /** Ends when the container does, with its exit code; until then it answers as that does. */
   follow(container: Container): void {
+    if (container.toldEnd) return this.#end(container.toldEnd) // its script was over as soon as it had begun
     const watcher: Watcher = {
       answers: (how) => this.#watcher.answers(how),
       ended: (exit) => this.#end(exit),

@@ -55,6 +55,8 @@ export class Container implements Place {
   readonly made: ContainerRequest
   state: 'created' | 'running' | 'exited' = 'created'
   exitCode = 0
+  /** How its last run has ended, once its watchers were told. */
+  toldEnd: Exit | undefined
   /** It was stopped by a command, and did not end by itself. */
   stoppedByHand = false
   /** Its unit was past its deadline after its last start was asked for. */
@@ -151,6 +153,7 @@ export class Container implements Place {
 
   /** Tells them of its end, and lets them go. */
   tellEnd(exit: Exit): void {
+    this.toldEnd = exit
     const watchers = [...this.watchers]
     this.watchers.clear()
     for (const watcher of watchers) watcher.ended(exit)

@@ -194,6 +194,7 @@ export class Engine {
     const taken = container.publish()
     if (taken) return portTaken(container, taken, this.#publishes(taken))
     container.state = 'running'
+    container.toldEnd = undefined
     const watcher: Watcher = {
       ended: (exit) => this.#ended(container, exit),
       answers: (how) => container.tell(how),

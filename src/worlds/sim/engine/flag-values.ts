@@ -7,6 +7,8 @@ const SIZE = /^\d*\.?\d+ ?[kmgtp]?i?b?$/i
 const LENGTH = /^(?:0|(?:\d*\.?\d+(?:ns|us|µs|ms|s|m|h))+)$/
 const MODE = '(?:r[ow]|[zZ]|r?(?:shared|slave|private)|nocopy|delegated|cached|consistent)'
 
+export const IP_ADDRESS = /^(?:\d{1,3}(?:\.\d{1,3}){3}|\[?[\da-f.]*:[\w:.%]+\]?)$/i
+
 const FORMS: readonly (readonly [flags: string, form: RegExp, expected: string])[] = [
   ['time timeout stop-timeout', WHOLE, 'a number of seconds, without a unit'],
   [
@@ -18,11 +20,15 @@ const FORMS: readonly (readonly [flags: string, form: RegExp, expected: string])
   ['memory memory-reservation shm-size', SIZE, 'a size, such as 512m'],
   ['health-interval health-timeout health-start-period', LENGTH, 'a length of time with its unit, such as 5s'],
   ['add-host', /^[^:=]+[:=]./, 'a name and an address'],
+  ['env', /^[^=]/, 'a name, and perhaps =value'],
+  ['dns', IP_ADDRESS, 'an IP address'],
+  ['ulimit', /^\w+=-?\d+(?::-?\d+)?$/, 'a name and its limit, such as nofile=1024'],
+  ['mount', /(?:^|,)"?(?:target|dst|destination)=./i, 'a target='],
   ['workdir', /^(?:\/|$)/, 'an absolute path'],
   [
     'volume',
-    new RegExp(`^[^:]+(?::/[^:]*(?::${MODE}(?:,${MODE})*)?)?$`),
-    'source:/target, and perhaps a mode such as :ro',
+    new RegExp(`^(?!~|$)[^:]*(?::/[^:]*(?::${MODE}(?:,${MODE})*)?)?$`),
+    'source:/target without a ~, and perhaps a mode such as :ro',
   ],
 ]
 

@@ -5,6 +5,7 @@
 import { FlagsInvalid } from '../../docker-flags.ts'
 import { ANY } from '../programs/ports.ts'
 import { isUnknown } from '../programs/unknown.ts'
+import { IP_ADDRESS } from './flag-values.ts'
 
 export interface Publish {
   readonly address: string
@@ -21,7 +22,10 @@ export function parsePublish(text: string): readonly Publish[] {
   const [, mapping = '', protocol = 'tcp'] = /^(.*?)(?:\/([^/:]*))?$/s.exec(text) ?? []
   const parts = /^(?:(?:(\[[^\]]*\]|.*):)?([^:]*):)?([^:]*)$/s.exec(mapping)
   const [, address = '', outside = '', inside = ''] = parts ?? []
-  if (address.includes(':') && !address.startsWith('[')) throw new FlagsInvalid(`invalid IP address: ${address}`)
+  const isAddress = address.includes(':')
+    ? address.startsWith('[')
+    : address === '' || isUnknown(address) || IP_ADDRESS.test(address)
+  if (!isAddress) throw new FlagsInvalid(`invalid IP address: ${address}`)
   if (!/^(?:tcp|udp|sctp|)$/i.test(protocol) && !isUnknown(text)) throw new FlagsInvalid(`invalid proto: ${protocol}`)
   if (isUnknown(inside)) return []
   const to = range('containerPort', inside)

@@ -42,7 +42,7 @@ export function runRequest(args: readonly string[], { environment, unit }: Order
   const publishes = network === 'host' ? [] : all('publish').flatMap(parsePublish)
   return {
     container: {
-      name: name === undefined ? undefined : nameIn(unit, name),
+      name: name ? nameIn(unit, name) : undefined,
       image: imageNamed(image),
       argv: entrypoint === undefined || entrypoint === '' ? command : [entrypoint, ...command],
       environment,
