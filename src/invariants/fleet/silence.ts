@@ -41,9 +41,9 @@ const silentUnits = memoised((view): ReadonlySet<string> => {
   return new Set([...silent].filter((unit) => !cleared.has(unit)))
 })
 
-/** Whether the write says that the unit runs and is not silent, and stands for a while: one that just ends is not silent either. */
-function runsOn({ endedAt, tuning }: View, place: OfUnit, write: Write, next: Write | undefined): boolean {
-  if (write.kind !== 'store.put' || (next?.at ?? endedAt) - write.at < tuning.callTimeoutMs) return false
+/** Whether the write says that the unit runs and is not silent, and stands for a while or to the end: one that just ends is not silent either. */
+function runsOn({ tuning }: View, place: OfUnit, write: Write, next: Write | undefined): boolean {
+  if (write.kind !== 'store.put' || (next?.at ?? Infinity) - write.at < tuning.callTimeoutMs) return false
   const state = stateIn(write, place)
   return state?.active === 'active' && state.silent !== true && state.early !== true
 }

@@ -173,6 +173,16 @@ describe('there are no grounds to say', () => {
     expect(verdictOf(story.answers(A, 'm0'))).toMatchObject(holds)
   })
 
+  test('but not where its container, which has nothing to answer with, has begun to run just before the end', () => {
+    const state = { unit: A, machine: 'm0', load: 'loaded', active: 'active', sub: 'running', hash: '', launched: true }
+    const story = placed()
+      .starts(A, 'm0')
+      .states(A, 'm0', encodeUnitState({ ...state, silent: true }))
+      .wait(100)
+      .states(A, 'm0', encodeUnitState(state))
+    expect(verdictOf(story)).toMatchObject(holds)
+  })
+
   test('where it never answered, and its stop failed later', () => {
     const state = { unit: A, machine: 'm0', load: 'loaded', active: 'active', sub: 'running', hash: '', launched: true }
     const story = placed()
