@@ -18,6 +18,19 @@ export function containerPromises(bench: () => CommandBench): void {
     for (const [script, code] of scripts) expect([script, await on.script(script)]).toEqual([script, code])
   })
 
+  promise("a container has the variables that it is given, and none of its client's", bench, async (on) => {
+    const { image } = on.machine
+    const scripts = [
+      [`export A=1 B=2; docker run --rm -e A=3 -e B ${image} sh -c 'exit $((A + B))'`, 5],
+      [`export A=1; docker run --rm ${image} sh -c 'exit \${A:-6}'`, 6],
+      [
+        `docker run -d --name web -e A=3 ${image} sleep 100; export A=1; docker exec -e B=4 web sh -c 'exit $((A + B))'`,
+        7,
+      ],
+    ] as const
+    for (const [script, code] of scripts) expect([script, await on.script(script)]).toEqual([script, code])
+  })
+
   promise('a name that is taken is refused, until its container is gone', bench, async (on) => {
     await on.all('0 run --name web IMAGE true', '125 run --name web IMAGE true', '125 run --rm --name web IMAGE true')
     await on.says('run --name web IMAGE true', /Conflict.*"\/web" is already in use/)

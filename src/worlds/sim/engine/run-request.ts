@@ -45,7 +45,7 @@ export function runRequest(args: readonly string[], { environment, unit }: Order
       name: name ? nameIn(unit, name) : undefined,
       image: imageNamed(image),
       argv: entrypoint === undefined || entrypoint === '' ? command : [entrypoint, ...command],
-      environment,
+      environment: variablesGiven(all('env'), environment),
       unit,
       publishes,
       removes,
@@ -67,6 +67,16 @@ export function runRequest(args: readonly string[], { environment, unit }: Order
     needsTerminal: on.has('interactive') && on.has('tty'),
   }
 }
+
+/** By the values of `--env`: a name alone hands on what the client has. */
+export const variablesGiven = (values: readonly string[], ofClient: Order['environment']): Order['environment'] =>
+  Object.fromEntries(
+    values.flatMap((given) => {
+      const at = given.indexOf('=')
+      if (at >= 0) return [[given.slice(0, at), given.slice(at + 1)]]
+      return Object.entries(ofClient).filter(([name]) => name === given)
+    }),
+  )
 
 /** `SIGTERM`, `term` and `15` are TERM. */
 export const signalName = (text: string): string => signalNamed(text.toUpperCase()) ?? text.toUpperCase()

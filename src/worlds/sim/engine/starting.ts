@@ -5,7 +5,7 @@ import type { DockerClient } from './client.ts'
 import type { Container } from './container.ts'
 import { tagged } from './images.ts'
 import { atLeastOne, finish, flagsOf, notRunning, SAYS } from './replies.ts'
-import { type RunRequest, runRequest } from './run-request.ts'
+import { type RunRequest, runRequest, variablesGiven } from './run-request.ts'
 
 const NO_TERMINAL = 'the input device is not a TTY'
 
@@ -66,7 +66,7 @@ export function startAttached(client: DockerClient, container: Container): void 
 
 /** A command inside of a container, whose end is the client's: signals do not reach it. */
 export function exec(client: DockerClient, args: readonly string[]): void {
-  const { on, rest } = flagsOf('exec', args)
+  const { on, rest, values } = flagsOf('exec', args)
   const [name, ...argv] = atLeastOne(rest)
   const container = client.find(name)
   if (container?.state !== 'running') return finish(client, notRunning(name, container))
@@ -79,7 +79,9 @@ export function exec(client: DockerClient, args: readonly string[]): void {
       client.end(codeOf(exit), exit.says)
     },
   }
-  const program = client.launch({ ...client.order, argv, image: container.made.image, ...A_STEP }, NOWHERE, watcher)
+  const { environment: own, image } = container.made
+  const environment = { ...own, ...variablesGiven(values.get('env') ?? [], client.order.environment) }
+  const program = client.launch({ ...client.order, argv, environment, image, ...A_STEP }, NOWHERE, watcher)
   if (!program) return client.end(126, `OCI runtime exec failed: exec failed: ${argv[0] ?? ''}`)
   container.watchers.add({ answers: () => {}, ended: () => program.signal('KILL') })
   program.begin()
