@@ -39,8 +39,8 @@ export function simulatedFiles(host: string, boot: number): MachineFiles {
   }
 }
 
+/** The root, and the folders of the system. */
 const OF_SYSTEM = /^\/(?:usr|bin|sbin|lib|lib64|proc|sys|dev)?$/
-const IN_SYSTEM = /^\/(?:usr|bin|sbin|lib|lib64|proc|sys|dev)\//
 
 export type PathKind = 'file' | 'folder' | 'missing'
 
@@ -56,5 +56,7 @@ export function kindAt(path: string, files: MachineFiles): PathKind | undefined 
 }
 
 /** Whether whoever waits for it finds it: the folders of the system have all that anybody looks for in them. */
-export const isFound = (path: string, files: MachineFiles): boolean =>
-  (kindAt(path, files) ?? (IN_SYSTEM.test(path) ? 'file' : 'missing')) !== 'missing'
+export function isFound(path: string, files: MachineFiles): boolean {
+  const kind = kindAt(path, files)
+  return kind === undefined ? OF_SYSTEM.test(path.split('/', 2).join('/')) : kind !== 'missing'
+}

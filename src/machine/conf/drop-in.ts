@@ -1,6 +1,7 @@
 // The variables of a drop-in of locksmithd.service, or of any other unit: `Environment=`, which may hold several of them, quoted.
 
 import { Settings } from '../../fleet/manager/read/settings.ts'
+import { assignmentOf } from '../../fleet/manager/read/variables.ts'
 import { wordsOf } from '../../fleet/manager/read/words.ts'
 import { parseUnitFile, UnitFileInvalid } from '../../fleet/unit-file/parse.ts'
 import type { ConfFile } from '../../updates/engine/update-conf-text.ts'
@@ -29,7 +30,7 @@ export function dropIn({ name: file, text }: ConfFile): DropIn {
   const lines = values.flatMap((value) => {
     const { words } = wordsOf(value, 'strict')
     return words.flatMap(({ text: word }, index) => {
-      const [, key, read] = /^([A-Za-z_]\w*)=(.*)$/s.exec(word) ?? []
+      const [key, read] = assignmentOf(word) ?? []
       if (key === undefined || read === undefined) return []
       const at = rows.findLastIndex((row) => !/^\s*[#;]/.test(row) && row.includes(`${key}=`))
       // `A=b c` sets A to b, and whoever writes it means both words

@@ -3,7 +3,7 @@
 //
 // Source: locksmith 0.7.0, locksmithctl/daemon.go and locksmithctl.go, systemd/locksmithd.service.
 
-import { isVariable } from '../../fleet/manager/read/environment-file.ts'
+import { isVariableName } from '../../fleet/manager/read/variables.ts'
 import type { Written } from './written.ts'
 
 const FLAGS = [
@@ -26,7 +26,7 @@ export type Environment = ReadonlyMap<string, Written>
 
 /** Of equal names the last counts. @param lines in the order in which systemd reads them */
 export const environmentOf = (lines: readonly Written[]): Environment =>
-  new Map(lines.flatMap((line) => (line.systemd && isVariable(line.systemd.key) ? [[line.systemd.key, line]] : [])))
+  new Map(lines.flatMap((line) => (line.systemd && isVariableName(line.systemd.key) ? [[line.systemd.key, line]] : [])))
 
 /** The first of these variables that is set, and not to nothing. */
 export const variable = (environment: Environment, keys: readonly string[]): Written | undefined =>

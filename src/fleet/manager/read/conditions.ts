@@ -4,6 +4,7 @@
 // Source: systemd.unit(5), "Conditions and Asserts". What asks about the machine's name or about files that somebody knows is looked at; of
 // all else (other files, the kernel, the memory) nobody here knows more than that the machine is one for which the unit was written.
 
+import { matchesGlob } from '../../x-fleet/glob.ts'
 import { kindAt, type PathKind } from '../machine-files.ts'
 import type { MachineFiles } from '../manager.ts'
 import type { Settings } from './settings.ts'
@@ -35,7 +36,7 @@ const unlessMissing: Test = (path, files) => (kindAt(path, files) === 'missing' 
 const ABOUT_PATHS: Readonly<Record<string, Test>> = {
   ...{ PathExists: isOf('file', 'folder'), PathIsDirectory: isOf('folder'), DirectoryNotEmpty: isOf('folder') },
   ...{ FileNotEmpty: isOf('file'), FileIsExecutable: isOf() },
-  PathExistsGlob: (glob, files) => Object.keys(files).some((path) => fits(path, glob, '[^/]')) || undefined,
+  PathExistsGlob: (glob, files) => Object.keys(files).some((path) => fits(path, glob)) || undefined,
   ...{ PathIsSymbolicLink: unlessMissing, PathIsMountPoint: unlessMissing, PathIsEncrypted: unlessMissing },
   ...{ PathIsReadWrite: unlessMissing, NeedsUpdate: () => undefined },
 }
@@ -45,7 +46,7 @@ const TESTS: Readonly<Record<string, Test>> = {
   ...ABOUT_PATHS,
   Host: (name, files) =>
     name.replaceAll('-', '') === files['/etc/machine-id']?.trim() ||
-    fits((files['/etc/hostname'] ?? '').trim().toLowerCase(), name.toLowerCase(), '.'),
+    fits((files['/etc/hostname'] ?? '').trim().toLowerCase(), name.toLowerCase()),
   User: (name) => /^(?:root|0|@system)$/.test(name),
   Group: (name) => /^(?:root|0)$/.test(name),
 }
@@ -54,9 +55,8 @@ const NOT_KNOWN =
   `Architecture Firmware Virtualization KernelCommandLine KernelVersion Credential Environment Security Capability ACPower
   FirstBoot ControlGroupController Memory CPUs CPUFeature OSRelease MemoryPressure CPUPressure IOPressure`.split(/\s+/)
 
-/** The kinds, by the names of their settings. */
-const namesWith = (prefix: string): Readonly<Record<string, string>> =>
-  Object.fromEntries([...Object.keys(TESTS), ...NOT_KNOWN].map((kind) => [prefix + kind, kind]))
+const namesWith = (prefix: string): Readonly<Record<string, true>> =>
+  Object.fromEntries([...Object.keys(TESTS), ...NOT_KNOWN].map((kind) => [prefix + kind, true]))
 
 const NAMES = { Condition: namesWith('Condition'), Assert: namesWith('Assert') }
 
@@ -77,14 +77,5 @@ export function areMet(conditions: readonly Condition[], files: MachineFiles): b
   return conditions.every((each) => each.isOneOf || holds(each)) && (some.length === 0 || some.some(holds))
 }
 
-/** fnmatch(3). @param any what `?` stands for */
-function fits(text: string, glob: string, any: string): boolean {
-  const source = glob.replaceAll(/\[!?(?:\w-\w|\w)+\]|./gs, (part) => {
-    if (part.length === 1) return part === '*' ? `${any}*` : part === '?' ? any : RegExp.escape(part)
-    // a range that runs backwards has nothing in it
-    return part
-      .replace('[!', '[^')
-      .replaceAll(/(\w)-(\w)/g, (range, from: string, to: string) => (from > to ? '' : range))
-  })
-  return new RegExp(`^${source}$`, 's').test(text)
-}
+/** fnmatch(3), which negates a class with `!` too. */
+const fits = (text: string, glob: string): boolean => matchesGlob(glob.replaceAll('[!', '[^'), text)

@@ -3,6 +3,8 @@
 //
 // Source: systemd.exec(5), "EnvironmentFile="; src/basic/env-file.c, src/basic/env-util.c (systemd 255).
 
+import { isVariableName } from './variables.ts'
+
 /** `NAME=value` as it was read. The name may be one that no variable can have. */
 export interface Assignment {
   readonly name: string
@@ -14,13 +16,10 @@ export interface Assignment {
   readonly open?: true
 }
 
-/** systemd passes over an assignment to any other name, and says so in its journal. */
-export const isVariable = (name: string): boolean => /^[A-Za-z_]\w*$/.test(name)
-
 /** What it assigns. */
 export function assignments(text: string): Readonly<Record<string, string>> {
   return Object.fromEntries(
-    assignmentsIn(text).flatMap(({ name, value }) => (isVariable(name) ? [[name, value] as const] : [])),
+    assignmentsIn(text).flatMap(({ name, value }) => (isVariableName(name) ? [[name, value] as const] : [])),
   )
 }
 

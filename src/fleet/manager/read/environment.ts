@@ -6,7 +6,7 @@ import type { UnitOption } from '../../unit-file/unit-file.ts'
 import type { Settings } from './settings.ts'
 import type { Expand } from './specifiers.ts'
 import { pathOf } from './values.ts'
-import { isVariableName, type Variables } from './variables.ts'
+import { assignmentOf, type Variables } from './variables.ts'
 import { wordsOf } from './words.ts'
 
 export interface EnvironmentSettings {
@@ -57,11 +57,6 @@ function assignmentsIn(option: UnitOption, settings: Settings, expand: Expand): 
   return words
     .map(({ text }) => settings.read({ ...option, value: text }, assignmentOf, expand))
     .filter((each) => each !== undefined)
-}
-
-function assignmentOf(word: string): readonly [name: string, value: string] | undefined {
-  const name = word.slice(0, Math.max(0, word.indexOf('=')))
-  return isVariableName(name) ? [name, word.slice(name.length + 1)] : undefined
 }
 
 function fileOf(text: string): EnvironmentSettings['environmentFiles'][number] | undefined {

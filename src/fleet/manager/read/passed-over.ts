@@ -52,13 +52,14 @@ class NotingSettings extends Settings {
 
 /** A line each. */
 export function passedOverBySystemd(unit: UnitName, written: readonly UnitOption[]): readonly string[] {
-  const settings = new NotingSettings(written)
+  const options = joinedOptions(written)
+  const settings = new NotingSettings(options)
   const definition = bySettings(unit.replace('@.', '@1.'), settings, { defaults: { stopTimeoutMs: 0 }, files: {} })
   const lines = [
-    ...misplaced(joinedOptions(written), settings.asked),
+    ...misplaced(options, settings.asked),
     ...settings.unread,
     ...swallowed(written),
-    ...writtenForAShell(joinedOptions(written), definition),
+    ...writtenForAShell(options, definition),
   ]
   return [...new Set(lines)]
 }

@@ -8,7 +8,14 @@ import { wordsOf } from './words.ts'
 
 export type Variables = Readonly<Record<string, string>>
 
+/** systemd passes over an assignment to any other name, and says so in its journal. */
 export const isVariableName = (text: string): boolean => /^[A-Za-z_]\w*$/.test(text)
+
+/** `A=b`; undefined: the word sets no variable. */
+export function assignmentOf(word: string): readonly [name: string, value: string] | undefined {
+  const name = word.slice(0, Math.max(0, word.indexOf('=')))
+  return isVariableName(name) ? [name, word.slice(name.length + 1)] : undefined
+}
 
 const WHOLE_WORD = /^\$(?![{$])/
 /** With a colon, as in `${A:-b}`, or without its last brace it is left as it stands. */

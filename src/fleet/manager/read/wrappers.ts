@@ -1,5 +1,7 @@
 // Programs that only start another one in some way: `/usr/bin/env A=b`, `timeout 10`, `nice -n 5`.
 
+import { assignmentOf } from './variables.ts'
+
 /** The flags of each that have a value of their own, and how many arguments come before the program. */
 const WRAPPERS: Readonly<Record<string, { readonly valued: RegExp; readonly before: number }>> = {
   env: { valued: /^(-u|--unset|-C|--chdir)$/, before: 0 },
@@ -13,8 +15,6 @@ const WRAPPERS: Readonly<Record<string, { readonly valued: RegExp; readonly befo
   time: { valued: /^-[fo]$/, before: 0 },
   'systemd-cat': { valued: /^-[tp]$/, before: 0 },
 }
-
-const ASSIGNMENT = /^([A-Za-z_]\w*)=(.*)$/s
 
 /** A variable that is a word of its own. Among options it stands for more of them, or for none: `docker run $OPTS web`. */
 export const isVariable = (word: string): boolean => /^\$(?:\w+|\{\w+\})$/.test(word)
@@ -35,7 +35,7 @@ export function wrappingOf(name: string, argv: readonly string[]): Wrapping | un
   let i = 1
   for (; i < argv.length; i++) {
     const arg = argv[i] as string
-    const [, variable, value = ''] = ASSIGNMENT.exec(arg) ?? []
+    const [variable, value = ''] = assignmentOf(arg) ?? []
     if (variable !== undefined) assigns[variable] = value
     else if (wrapper.valued.test(arg)) i++
     else if (!arg.startsWith('-') && !(wrapper.before === 0 && isVariable(arg) && i + 1 < argv.length)) break

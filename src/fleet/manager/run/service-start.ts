@@ -100,12 +100,12 @@ export class ServiceStart {
     this.#unit.main = main
     if ((yield* this.#hasStarted(main)) && (yield* this.#commands('start-post'))) {
       yield* this.#serve(main)
-      const isOverdue = this.#result === 'timeout'
       this.#noteMain(main, command)
       // ExecStop also runs after the service has ended well by itself, to clean up, and when its time is up
       if (this.#result === 'watchdog')
         yield* this.#endProcesses('stop-watchdog', 'stop-sigkill', this.#service.watchdogSignal)
-      else if (this.#result === 'success' || isOverdue || this.#unit.stopAsked) yield* this.#commands('stop')
+      else if (this.#result === 'success' || this.#result === 'timeout' || this.#unit.stopAsked)
+        yield* this.#commands('stop')
     }
     yield* this.#endProcesses('stop-sigterm', 'stop-sigkill')
     this.#noteMain(main, command)

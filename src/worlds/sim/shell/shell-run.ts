@@ -212,7 +212,7 @@ export class ShellRun implements Running {
   #end(exit: Exit): void {
     if (this.#state === 'over') return
     this.#state = 'over'
-    for (const child of [...this.#children]) child.signal('KILL') // with the last process of a unit all that it left ends
+    this.#passOn('KILL') // with the last process of a unit all that it left ends
     this.#watcher.ended(exit)
   }
 }
