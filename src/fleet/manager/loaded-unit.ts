@@ -60,6 +60,10 @@ export class LoadedUnit {
     return this.#definition?.stopsWhenUnneeded === true
   }
 
+  get isOrderedByDefault(): boolean {
+    return this.#read?.kind !== 'bad-setting' && this.#read?.isOrderedByDefault === true
+  }
+
   /** It takes that order only for the sake of other units. */
   refuses(order: 'start' | 'stop'): boolean {
     return this.#definition?.refuses[order] === true

@@ -69,7 +69,8 @@ export class Systemctl {
 
   *#order(verb: SystemctlCall['verb'], unit: LoadedUnit): Program<string | undefined> {
     const { name, isUp } = unit
-    const restarts = verb.endsWith('restart') && isUp
+    // those that go with it are restarted also when it is at rest, as a job that has run is
+    const restarts = verb.endsWith('restart') && (isUp || this.#jobs.isNamed(name))
     if (unit.refuses(verb === 'stop' ? 'stop' : 'start') || (restarts && unit.refuses('stop')))
       return refusedByFile(name)
     const outcome = yield* restarts ? this.#jobs.restart(name) : this.#manager[verb === 'stop' ? 'stop' : 'start'](name)

@@ -39,7 +39,7 @@ class Manager implements ModelManager {
   readonly #subscribers: Mailbox<'changed'>[] = []
   readonly #jobs = new Jobs(
     (name) => this.#ordered(name) ?? this.#units.get(name),
-    (name) => this.#trigger(name),
+    (name) => this.#mayRun(name),
   )
   /** Created by the first call: few machines get one. */
   #systemctl: Systemctl | undefined
@@ -179,6 +179,7 @@ class Manager implements ModelManager {
       came: (occasion) => this.#came(unit, occasion),
       restart: () => this.#jobs.restart(name),
       isNamed: () => this.#jobs.isNamed(name),
+      isRemembered: () => this.#jobs.isRemembered(name),
       isToStop: () => this.#jobs.isToStop(name),
       isUp: (other) => this.#ordered(other)?.isUp === true,
       isAtStartLimit: (other) => this.#ordered(other)?.run.isAtStartLimit === true,
@@ -228,9 +229,13 @@ class Manager implements ModelManager {
    * What a timer or a failure starts is refused as what anybody starts. Were it tried, it would fail in turn, and units that stand
    * in for each other would use up their start limits behind a closed fence.
    */
-  *#trigger(name: UnitName): Program<void> {
-    if (this.#heldBack.has(name)) return
-    if ((yield* now()) < this.#deadlines.until(name)) yield* this.#jobs.start(name)
+  *#mayRun(name: UnitName): Program<boolean> {
+    return !this.#heldBack.has(name) && (yield* now()) < this.#deadlines.until(name)
+  }
+
+  /** Of a unit that fleet does not have here nothing is known, so its start is no failure. */
+  *#trigger(name: UnitName): Program<Outcome<void>> {
+    return this.#ordered(name) && (yield* this.#mayRun(name)) ? yield* this.#jobs.start(name) : DONE
   }
 }
 

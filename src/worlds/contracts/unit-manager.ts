@@ -9,6 +9,7 @@ import { containerPromises } from './unit-manager/containers.ts'
 import { dependencyPromises } from './unit-manager/dependencies.ts'
 import { filePromises } from './unit-manager/files.ts'
 import { inStepPromises } from './unit-manager/in-step.ts'
+import { orderPromises } from './unit-manager/order.ts'
 import { otherTypePromises } from './unit-manager/other-types.ts'
 import { startPromises } from './unit-manager/starts.ts'
 import { stopPromises } from './unit-manager/stops.ts'
@@ -30,6 +31,7 @@ export function unitManagerContract(name: string, open: () => Promise<UnitMachin
     stopPromises(machine)
     containerPromises(machine)
     dependencyPromises(machine)
+    orderPromises(machine)
     inStepPromises(machine)
     commandLinePromises(machine)
     otherTypePromises(machine)

@@ -125,3 +125,16 @@ test.each(['OnUnitActiveSec', 'OnUnitInactiveSec'])(
     expect(bench.recorded).toMatchObject(Array.from({ length: 5 }, () => refused))
   },
 )
+
+test('units whose stops wait for each other are stopped all the same', () => {
+  const bench = new ManagerBench()
+  const after = (other: string): string => `[Unit]\nAfter=${other}\nPartOf=${other}\n${service('ExecStart=app')}`
+  bench.launch('a.service', after('b.service'))
+  bench.pass(1_000)
+  bench.launch('b.service', after('a.service'))
+  bench.pass(1_000)
+  expect(bench.alive.size).toBe(2)
+  bench.do(bench.manager.stop('a.service'))
+  bench.pass(1_000)
+  expect(bench.alive.size).toBe(0)
+})

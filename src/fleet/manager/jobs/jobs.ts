@@ -6,13 +6,15 @@
 import { fail, now, ok, type Outcome, type Program } from '../../../runtime/operation.ts'
 import type { UnitName } from '../../unit.ts'
 import type { LoadedUnit } from '../loaded-unit.ts'
+import { circleAmong } from './circle.ts'
 import { notFound } from '../read/not-found.ts'
 import { StartLimit } from '../run/restart.ts'
 import { dueFor, KEPT_AT_MOST } from './due.ts'
-import { Links } from './links.ts'
+import { byPriority, type JobKind, merged, takesDown, waitsFor } from './job-kinds.ts'
+import { type Link, Links } from './links.ts'
 import { Rounds } from './rounds.ts'
-import { type Seen, seen } from './seen.ts'
-import { type JobKind, type Plan, planRestart, planStart, planStop, prune, type Units } from './plan.ts'
+import { isUp, type Seen, seen, stateOf } from './state.ts'
+import { type Order, type Plan, planOf, type Units } from './transaction.ts'
 
 interface Job {
   readonly kind: JobKind
@@ -22,15 +24,9 @@ interface Job {
   isRefused?: boolean
 }
 
-/** Source: src/core/job.c, job_merging_table. */
-const INCLUDES: Readonly<Record<JobKind, readonly JobKind[]>> = {
-  ...{ restart: ['start', 'verify'], start: ['verify'] },
-  ...{ stop: [], verify: [] },
-}
-
 export class Jobs {
   readonly #unit: (name: UnitName) => LoadedUnit | undefined
-  readonly #trigger: (name: UnitName) => Program<void>
+  readonly #mayRun: (name: UnitName) => Program<boolean>
   readonly #jobs = new Map<UnitName, Job>()
   /** What each unit was when it was last looked at. */
   readonly #seen = new Map<UnitName, Seen>()
@@ -38,9 +34,8 @@ export class Jobs {
   readonly #kept = new WeakMap<LoadedUnit, StartLimit>()
   readonly #units: Units = {
     problem: (name) => this.#problem(name),
-    isDown: (name) => !this.#jobs.has(name) && this.#unit(name)?.isUp !== true,
-    isActive: (name) => !this.#jobs.has(name) && this.#unit(name)?.run.active === 'active',
-    isUp: (name) => /up|restarts/.test(seen(this.#unit(name))),
+    state: (name) => stateOf(this.#unit(name)),
+    job: (name) => this.#jobs.get(name)?.kind,
   }
   #links = new Links()
   /** Whether `look` is running; `again`: something has changed meanwhile, and it makes another round. */
@@ -48,25 +43,34 @@ export class Jobs {
 
   /**
    * @param unit undefined: it is not there
-   * @param trigger starts a unit because another one has ended, if it may run
+   * @param mayRun whether it may be started for the sake of another one
    */
-  constructor(unit: (name: UnitName) => LoadedUnit | undefined, trigger: (name: UnitName) => Program<void>) {
+  constructor(unit: (name: UnitName) => LoadedUnit | undefined, mayRun: (name: UnitName) => Program<boolean>) {
     this.#unit = unit
-    this.#trigger = trigger
+    this.#mayRun = mayRun
   }
 
   /** Reads the units' relations anew. */
-  link(units: Iterable<LoadedUnit>): void {
-    this.#links = new Links()
-    for (const { name, relations, stopsWhenUnneeded } of units) {
-      if (relations) this.#links.add(name, relations)
-      if (stopsWhenUnneeded) this.#links.units.add(name)
-    }
+  link(units: readonly LoadedUnit[]): void {
+    this.#links = new Links(units)
+    for (const { name, stopsWhenUnneeded } of units) if (stopsWhenUnneeded) this.#links.units.add(name)
   }
 
   /** Whether the unit has a relation to another one, or another one to it; or a job is to start it, as after `systemctl restart`. */
   isNamed(unit: UnitName): boolean {
     return this.#links.units.has(unit) || this.isToStart(unit)
+  }
+
+  /** Whether systemd keeps it in mind when it has ended well: for a job, or for a unit that names it and that it keeps in mind. */
+  isRemembered(name: UnitName): boolean {
+    const job = this.#jobs.get(name)
+    if (job?.kind === 'restart' || (job?.kind === 'start' && !job.began)) return true
+    const naming = new Set(this.#links.of('namedBy', name))
+    for (const each of naming) {
+      if (each !== name && (this.#jobs.has(each) || seen(this.#unit(each)) !== 'ended')) return true
+      for (const other of this.#links.of('namedBy', each)) naming.add(other)
+    }
+    return false
   }
 
   /** Whether a job will start it, perhaps only after others. */
@@ -82,7 +86,7 @@ export class Jobs {
 
   /** Starts a unit, and the units that it requires or wants. */
   *start(name: UnitName): Program<Outcome<void>> {
-    if (this.isNamed(name)) return yield* this.#order(name, planStart)
+    if (this.isNamed(name)) return yield* this.#order({ unit: name, kind: 'start' })
     const problem = this.#problem(name)
     if (problem !== undefined) return fail(problem)
     yield* (this.#unit(name) as LoadedUnit).start() // it has no problem, so it is there
@@ -91,11 +95,11 @@ export class Jobs {
 
   /** Stops a unit and those that go with it, and starts them again with all that they require or want. */
   restart(name: UnitName): Program<Outcome<void>> {
-    return this.#order(name, planRestart)
+    return this.#order({ unit: name, kind: 'restart' })
   }
 
   *stop(unit: LoadedUnit): Program<void> {
-    yield* this.isNamed(unit.name) ? this.#take(this.#stopOf(unit.name)) : unit.run.stop()
+    yield* this.isNamed(unit.name) ? this.#order({ unit: unit.name, kind: 'stop' }) : unit.run.stop()
   }
 
   /** The unit is gone. The end of another one may have asked for its start at the last moment, which would never be over. */
@@ -114,8 +118,8 @@ export class Jobs {
     do {
       this.#looking = 'yes'
       for (const name of this.#links.units) yield* this.#notice(name)
-      for (const [name, job] of [...this.#jobs].toSorted(byName)) yield* this.#further(name, job)
-      yield* this.#breakCycle()
+      for (const name of [...this.#jobs.keys()].toSorted(byPriority)) yield* this.#further(name)
+      yield* this.#breakCircle()
       if (!this.#isToLookAgain) for (const name of this.#links.units) yield* this.#keep(name)
     } while (this.#isToLookAgain)
     this.#looking = 'no'
@@ -131,25 +135,16 @@ export class Jobs {
     return unit && !unit.leaving ? unit.problem() : notFound(name)
   }
 
-  /** Up, and not between two of its runs. */
-  #runs(name: UnitName): boolean {
-    return seen(this.#unit(name)) === 'up'
-  }
-
-  *#order(name: UnitName, add: typeof planStart): Program<Outcome<void>> {
-    const plan: Plan = new Map()
-    const problem = add(plan, name, this.#links, this.#units)
-    if (problem !== undefined) return fail(problem)
-    prune(plan, name, this.#links, this.#units)
-    yield* this.#take(plan)
+  *#order(order: Order): Program<Outcome<void>> {
+    const plan = planOf(order, this.#links, this.#units)
+    if (plan.kind !== 'ok') return plan
+    yield* this.#take(plan.value)
     return ok(undefined)
   }
 
-  #stopOf(name: UnitName): Plan {
-    const plan: Plan = new Map()
-    planStop(plan, name, this.#links)
-    prune(plan, name, this.#links, this.#units)
-    return plan
+  /** An order that systemd gives itself; nobody hears if it is refused. */
+  *#follow(order: Order): Program<void> {
+    if (order.kind === 'stop' || (yield* this.#mayRun(order.unit))) yield* this.#order(order)
   }
 
   /** New jobs take the place of old ones, but for those that do as much already. */
@@ -158,7 +153,7 @@ export class Jobs {
     for (const [name, kind] of plan) {
       const unit = this.#unit(name)
       const old = this.#jobs.get(name)
-      if (old && old.unit === unit && INCLUDES[old.kind].includes(kind)) continue
+      if (old && old.unit === unit && kind !== 'stop' && merged(old.kind, kind) === old.kind) continue
       if (old?.kind === 'stop' && old.unit !== unit) yield* old.unit.run.stop() // it is on its way out, and stays there
       if (unit) this.#jobs.set(name, { kind, unit, began: false })
       if (unit && (kind === 'start' || (old?.kind === 'start' && !old.began))) calledOff.set(unit, kind !== 'start')
@@ -171,34 +166,44 @@ export class Jobs {
     }
   }
 
-  *#further(name: UnitName, job: Job): Program<void> {
-    if (this.#jobs.get(name) !== job) return
+  *#further(name: UnitName): Program<void> {
+    const job = this.#jobs.get(name)
+    if (!job) return
     const { unit } = job
     if (!job.began) {
-      if (!this.#isRunnable(name, job.kind) || (job.kind === 'start' && unit.run.sub === 'auto-restart')) return
+      if (this.#waitsFor(name).length > 0 || this.#waitsForItsUnit(job)) return
       yield* this.#begin(job)
     }
     const { active, sub, starting } = unit.run
-    const isDown = active === 'inactive' || active === 'failed'
     switch (job.kind) {
       case 'start':
         if (starting) return
         this.#done(name)
         if (job.isRefused || active === 'failed' || sub === 'auto-restart') yield* this.#fail(name)
+        else if (active === 'inactive') yield* this.#fail(name, 'requisiteOf')
         return
       case 'verify':
-        if (active === 'activating') return
+        if (stateOf(unit) === 'activating') return
         this.#done(name)
-        if (active !== 'active') yield* this.#fail(name)
+        if (stateOf(unit) !== 'active') yield* this.#fail(name)
         return
       case 'stop':
-        if (isDown) this.#done(name)
-        return
       case 'restart':
-        if (!isDown) return
-        this.#jobs.set(name, { kind: 'start', unit, began: false })
-        this.#looking = 'again'
+        if (stateOf(unit) !== 'down') return
+        this.#wentDown(job)
+        yield* this.#further(name)
     }
+  }
+
+  /** A start does not cut short a unit's way down, nor the wait for its restart. */
+  #waitsForItsUnit({ kind, unit }: Job): boolean {
+    return kind === 'start' && (unit.run.sub === 'auto-restart' || unit.run.active === 'deactivating')
+  }
+
+  /** A stop is done, and a restart half. */
+  #wentDown({ kind, unit }: Job): void {
+    this.#done(unit.name)
+    if (kind === 'restart') this.#jobs.set(unit.name, { kind: 'start', unit, began: false })
   }
 
   *#begin(job: Job): Program<void> {
@@ -212,7 +217,7 @@ export class Jobs {
     const isBoundTo = (other: UnitName): boolean => this.#links.of('boundTo', unit.name).includes(other)
     const down = this.#links
       .of('after', unit.name)
-      .find((other) => isBoundTo(other) && seen(this.#unit(other)) === 'ended')
+      .find((other) => isBoundTo(other) && stateOf(this.#unit(other)) !== 'active')
     if (down === undefined || seen(unit) === 'up') return yield* unit.start()
     yield* unit.failed('dependency', `${down}, which it is bound to, is not active`)
     yield* this.#startAll('onFailure', unit.name)
@@ -224,25 +229,25 @@ export class Jobs {
     this.#looking = 'again'
   }
 
-  /** A start waits for all jobs of units ordered before this one; every job waits for the stops of those ordered after it. */
-  #isRunnable(name: UnitName, kind: JobKind): boolean {
-    const starts = kind === 'start' || kind === 'verify'
-    if (starts && this.#links.of('after', name).some((other) => this.#jobs.has(other))) return false
-    return !this.#links.of('before', name).some((other) => /stop|restart/.test(this.#jobs.get(other)?.kind ?? ''))
+  #waitsFor(name: UnitName): readonly UnitName[] {
+    return waitsFor(name, this.#links, this.#units.job)
   }
 
-  /** If all jobs wait for each other, the first one begins. systemd deletes a job of the cycle instead, and logs it. */
-  *#breakCycle(): Program<void> {
-    if (this.#looking === 'again' || [...this.#jobs.values()].some(({ began }) => began)) return
-    const [first] = this.#jobs.values()
-    if (!first || (first.kind === 'start' && first.unit.run.sub === 'auto-restart')) return
+  /** Of stops that wait for each other the first begins. Starts that come to do so after a restart wait for ever, as in systemd. */
+  *#breakCircle(): Program<void> {
+    if (this.#looking === 'again' || this.#jobs.size < 2) return
+    const isHeld = (job?: Job): boolean => job?.began === false && takesDown(job.kind)
+    const waiting = (name: UnitName): readonly UnitName[] => (isHeld(this.#jobs.get(name)) ? this.#waitsFor(name) : [])
+    const [first] = circleAmong(this.#jobs.keys(), waiting) ?? []
+    const job = first === undefined ? undefined : this.#jobs.get(first)
+    if (!job) return
     this.#looking = 'again'
-    yield* this.#begin(first)
+    yield* this.#begin(job)
   }
 
   /** Units that require one that was not started are not started either. */
-  *#fail(name: UnitName): Program<void> {
-    for (const other of this.#links.of('failsWith', name)) {
+  *#fail(name: UnitName, link: Link = 'failsWith'): Program<void> {
+    for (const other of this.#links.of(link, name)) {
       const kind = this.#jobs.get(other)?.kind
       if (kind !== 'start' && kind !== 'verify') continue
       this.#done(other)
@@ -258,19 +263,36 @@ export class Jobs {
     const is = seen(this.#unit(name))
     if (is === was) return
     this.#seen.set(name, is)
-    const isOrdered = /stop|restart/.test(this.#jobs.get(name)?.kind ?? '')
-    if (was === 'up' && !isOrdered) yield* this.#endWith(name)
+    const job = this.#jobs.get(name)
+    const isForeseen = job !== undefined && !(job.kind === 'start' && job.began)
+    // also a job that still waits for others; and on the way to its restart a unit is down for a moment
+    if (job && takesDown(job.kind) && is !== 'up' && is !== 'goes-down') this.#wentDown(job)
+    if (was === 'up' && !isForeseen) yield* this.#endWith(name)
+    if (is === 'restarts' && !isForeseen) yield* this.#catchUp(name)
     if (is === 'failed') yield* this.#startAll('onFailure', name)
-    if (is === 'ended' && !isOrdered) yield* this.#startAll('onSuccess', name)
+    if (is === 'ended' && was !== 'failed') yield* this.#startAll('onSuccess', name)
   }
 
   /** Stops those that end with a unit. */
   *#endWith(name: UnitName): Program<void> {
-    const plan: Plan = new Map(
-      this.#links.of('endsWith', name).flatMap((other) => (this.#runs(other) ? [...this.#stopOf(other)] : [])),
-    )
-    for (const [other] of plan) if (!this.#runs(other)) plan.delete(other)
-    yield* this.#take(plan)
+    for (const unit of this.#links.of('endsWith', name))
+      if (this.#isUp(unit)) yield* this.#follow({ unit, kind: 'stop' })
+  }
+
+  /** A unit that waits for its restart counts as one that is starting: those that it need not wait for are seen to now. */
+  *#catchUp(name: UnitName): Program<void> {
+    const of = (link: Link): readonly UnitName[] => this.#links.of(link, name)
+    for (const unit of [...of('requires'), ...of('wants')]) {
+      if (this.#isUp(unit) || of('after').includes(unit)) continue
+      yield* this.#follow({ unit, kind: 'start', yields: !of('requires').includes(unit) })
+    }
+    for (const unit of [...of('conflicts'), ...of('conflictedBy')]) {
+      if (this.#isUp(unit)) yield* this.#follow({ unit, kind: 'stop' })
+    }
+  }
+
+  #isUp(name: UnitName): boolean {
+    return isUp(stateOf(this.#unit(name)))
   }
 
   /** Starts or stops a unit without a job that is not as its relations have it. */
@@ -279,7 +301,7 @@ export class Jobs {
     const due = unit && dueFor(unit, this.#links, this.#units)
     if (unit === undefined || due === undefined) return
     if (!this.#kept.getOrInsertComputed(unit, () => new StartLimit()).admits(yield* now(), KEPT_AT_MOST)) return
-    yield* due === 'start' ? this.#trigger(name) : this.#take(this.#stopOf(name))
+    yield* this.#follow(due)
   }
 
   *#startAll(link: 'onFailure' | 'onSuccess', name: UnitName): Program<void> {
@@ -287,11 +309,8 @@ export class Jobs {
     if (others.length === 0) return
     const endless = this.#rounds.whyEndless(name, link, yield* now())
     if (endless !== undefined) return yield* this.#unit(name)?.failed('dependency', endless) ?? nothing()
-    for (const other of others) yield* this.#trigger(other)
+    for (const unit of others) yield* this.#follow({ unit, kind: 'start', yields: link === 'onSuccess' })
   }
 }
-
-/** Jobs that may begin at once do so in this order. Source: src/core/unit.c, unit_compare_priority. */
-const byName = ([a]: readonly [UnitName, Job], [b]: readonly [UnitName, Job]): number => (a < b ? -1 : 1)
 
 function* nothing(): Program<void> {}

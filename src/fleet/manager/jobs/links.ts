@@ -25,6 +25,10 @@ export type Link =
   | 'upheldBy'
   /** They have a use for it. */
   | 'neededBy'
+  /** They are not started when its start is over and it is not active. */
+  | 'requisiteOf'
+  /** Their files name it. */
+  | 'namedBy'
   /** They are started when it has failed, or has ended well. */
   | ('onFailure' | 'onSuccess')
 
@@ -34,7 +38,7 @@ const NEED: readonly Link[] = [...PART, 'failsWith', 'neededBy']
 /** What each relation of a unit means for it, and for the other one. */
 const MEANING: { readonly [Kind in Relation]: Readonly<Record<'own' | 'others', readonly Link[]>> } = {
   requires: { own: ['requires'], others: NEED },
-  requisite: { own: ['requisite'], others: NEED },
+  requisite: { own: ['requisite'], others: [...NEED, 'requisiteOf'] },
   bindsTo: { own: ['requires', 'boundTo'], others: [...NEED, 'endsWith'] },
   wants: { own: ['wants'], others: ['neededBy'] },
   upholds: { own: ['wants'], others: ['neededBy', 'upheldBy'] },
@@ -44,29 +48,51 @@ const MEANING: { readonly [Kind in Relation]: Readonly<Record<'own' | 'others', 
   conflicts: { own: ['conflicts'], others: ['conflictedBy'] },
   after: { own: ['after'], others: ['before'] },
   before: { own: ['before'], others: ['after'] },
+  afterByDefault: { own: [], others: [] }, // it takes the other file too to tell
   onFailure: { own: ['onFailure'], others: [] },
   onSuccess: { own: ['onSuccess'], others: [] },
 }
 
 const NONE: readonly UnitName[] = []
 
+/** What is read of a unit's file. */
+export interface Linked {
+  readonly name: UnitName
+  readonly relations?: Relations | undefined
+  /** See Definition. */
+  readonly isOrderedByDefault: boolean
+}
+
 export class Links {
   readonly #links = new Map<string, UnitName[]>()
   /** All units that have a link to another one. */
   readonly units = new Set<UnitName>()
 
-  add(unit: UnitName, relations: Relations): void {
-    for (const [kind, others] of Object.entries(relations)) {
-      const meaning = MEANING[kind as Relation] // Object.entries forgets the keys' type
-      for (const other of others) {
-        for (const link of meaning.own) this.#link(link, unit, other)
-        for (const link of meaning.others) this.#link(link, other, unit)
-      }
+  constructor(units: readonly Linked[] = []) {
+    for (const { name, relations } of units) if (relations) this.#add(name, relations)
+    for (const { name, relations } of units) {
+      const after = relations?.afterByDefault?.filter(
+        (other) =>
+          units.some((unit) => unit.name === other && unit.isOrderedByDefault) &&
+          !this.of('before', name).includes(other),
+      )
+      if (after) this.#add(name, { after })
     }
   }
 
   of(link: Link, unit: UnitName): readonly UnitName[] {
     return this.#links.get(`${link} ${unit}`) ?? NONE
+  }
+
+  #add(unit: UnitName, relations: Relations): void {
+    for (const [kind, others] of Object.entries(relations)) {
+      const meaning = MEANING[kind as Relation] // Object.entries forgets the keys' type
+      for (const other of others) {
+        for (const link of meaning.own) this.#link(link, unit, other)
+        for (const link of meaning.others) this.#link(link, other, unit)
+        this.#link('namedBy', other, unit)
+      }
+    }
   }
 
   #link(link: Link, from: UnitName, to: UnitName): void {

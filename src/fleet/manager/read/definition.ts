@@ -6,7 +6,7 @@ import { BadSetting } from './command-line.ts'
 import { type Condition, readConditions } from './conditions.ts'
 import { readPath, readPlain, type WatchedPath } from './other-types.ts'
 import type { ReadFile } from './read-file.ts'
-import { readRelations, type Relations } from './relations.ts'
+import { hasDefaultDependencies, readRelations, type Relations } from './relations.ts'
 import { readService, type Service, type ServiceDefaults } from './service.ts'
 import { Settings } from './settings.ts'
 import { type Expand, specifiersOf } from './specifiers.ts'
@@ -30,6 +30,8 @@ export type Definition = Body & {
   readonly asserts: readonly Condition[]
   /** It is stopped as soon as no unit that is up needs or wants it. */
   readonly stopsWhenUnneeded: boolean
+  /** A target that groups it comes after it. */
+  readonly isOrderedByDefault: boolean
   /** Orders that it takes only for the sake of other units, and not from fleet. */
   readonly refuses: Readonly<Record<'start' | 'stop', boolean>>
 }
@@ -66,7 +68,8 @@ export function bySettings(unit: UnitName, settings: Settings, on: ReadOn, hash 
     const says = (name: string): boolean => settings.flag('Unit', name) === true
     const stopsWhenUnneeded = says('StopWhenUnneeded')
     const refuses = { start: says('RefuseManualStart'), stop: says('RefuseManualStop') }
-    return { ...body, hash, relations, starts, conditions, asserts, stopsWhenUnneeded, refuses }
+    const isOrderedByDefault = hasDefaultDependencies(settings)
+    return { ...body, hash, relations, starts, conditions, asserts, stopsWhenUnneeded, isOrderedByDefault, refuses }
   } catch (error) {
     if (!(error instanceof BadSetting)) throw error
     return { kind: 'bad-setting', reason: error.message }

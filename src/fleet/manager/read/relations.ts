@@ -12,6 +12,8 @@ export type Relation =
   | ('requires' | 'requisite' | 'wants' | 'upholds' | 'bindsTo' | 'partOf' | 'conflicts')
   | ('propagatesStopTo' | 'stopPropagatedFrom')
   | ('before' | 'after' | 'onFailure' | 'onSuccess')
+  /** A target comes after the units that it groups, unless either file says otherwise. */
+  | 'afterByDefault'
 
 export type Relations = { readonly [Kind in Relation]?: readonly UnitName[] }
 
@@ -27,6 +29,9 @@ const SETTINGS: Readonly<Record<string, Relation>> = {
   ...{ PropagatesStopTo: 'propagatesStopTo', StopPropagatedFrom: 'stopPropagatedFrom' },
   ...{ Conflicts: 'conflicts', Before: 'before', After: 'after', OnFailure: 'onFailure', OnSuccess: 'onSuccess' },
 }
+
+/** Source: systemd.target(5), "Default Dependencies"; src/core/target.c. */
+const GROUPED: readonly Relation[] = ['requires', 'requisite', 'wants', 'bindsTo', 'partOf', 'upholds']
 
 /**
  * Undefined: nothing of what it says has a meaning on a machine, where what every machine has is up before fleet is.
@@ -49,5 +54,10 @@ export function readRelations(
       isAlone = false
     }
   }
-  return isAlone ? undefined : relations
+  if (isAlone) return undefined
+  if (!unit.endsWith('.target') || !hasDefaultDependencies(settings)) return relations
+  return { ...relations, afterByDefault: GROUPED.flatMap((kind) => relations[kind] ?? []) }
 }
+
+export const hasDefaultDependencies = (settings: Settings): boolean =>
+  settings.flag('Unit', 'DefaultDependencies') !== false

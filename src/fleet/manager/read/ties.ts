@@ -29,6 +29,7 @@ const MEANS: Readonly<Record<Relation, readonly Tie[]>> = {
   conflicts: ['rivals'],
   before: ['before'],
   after: ['after'],
+  afterByDefault: ['after'],
 }
 
 type Written = Pick<Unit, 'name' | 'options'>

@@ -102,8 +102,9 @@ export class ServiceUnit implements UnitRun {
       const result = yield* this.#live()
       this.#begins = false
       // systemd forgets a unit that has ended well and that no other one names, and with it how often it was started
-      if (result === 'success' && !this.#unit.around.isNamed()) this.#limit = new StartLimit()
+      if (result === 'success' && !this.#unit.around.isRemembered()) this.#limit = new StartLimit()
       if (result === 'success') yield* this.#enter('inactive', 'dead')
+      else if (this.active === 'failed') yield* this.#unit.around.changed() // a timer waits for the end of this start
       else yield* this.#enter('failed', 'failed')
       if (result !== 'success' && this.isAtStartLimit) yield* this.#unit.around.came('is at its start limit')
       yield* this.#unit.around.came(result === 'success' ? 'ends' : 'fails')
@@ -167,9 +168,10 @@ export class ServiceUnit implements UnitRun {
     return 'success'
   }
 
-  /** It has been started too often. If its last run failed, that stays its result. */
+  /** It has been started too often. If its last run failed, or was passed over, that stays its result. */
   *#refuse(): Program<Result> {
     const { result, says } = this.#last
+    if (result === 'exec-condition') return 'success'
     const failed = result === 'success' ? 'start-limit-hit' : result
     yield* this.#unit.around.failed(failed, says === '' ? TOO_OFTEN : `${says.replace(/\.$/, '')}, and ${TOO_OFTEN}`)
     return failed

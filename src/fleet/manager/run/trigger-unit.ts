@@ -38,7 +38,7 @@ export interface Trigger {
 }
 
 interface Failure {
-  readonly result: 'trigger-limit-hit' | 'unit-start-limit-hit'
+  readonly result: 'trigger-limit-hit' | 'unit-start-limit-hit' | 'resources'
   readonly says: string
 }
 
@@ -136,7 +136,8 @@ export class TriggerUnit<Definition> implements UnitRun {
         }
         seen = { ...seen, triggered: time }
         delayMs = yield* this.#delayMs()
-        yield* this.#around.trigger(unit)
+        const ordered = yield* this.#around.trigger(unit)
+        if (ordered.kind !== 'ok') return { result: 'resources', says: `it could not start ${unit}: ${ordered.reason}` }
         if (!this.#around.isUp(unit)) yield* receive(this.#changes, REFUSED_AGAIN_MS)
       } else {
         yield* this.#enter('active', isUp ? 'running' : at === Infinity ? over : 'waiting')

@@ -22,12 +22,14 @@ export interface RunContext<Definition> {
   readonly failed: (result: string, says: string) => Program<void>
   /** It has come to where its file may have an action for the machine. */
   readonly came: (occasion: Occasion) => Program<void>
-  /** Starts another unit, as a timer does. */
-  readonly trigger: (unit: UnitName) => Program<void>
+  /** Starts another unit, as a timer does. `fail`: systemd refuses that, as for a missing unit that it requires. */
+  readonly trigger: (unit: UnitName) => Program<Outcome<void>>
   /** Has it stopped and started again, with the units that go with it. */
   readonly restart: () => Program<Outcome<void>>
-  /** Another unit or a job names it: systemd keeps what it knows of it, also when it is at rest. */
+  /** It has a relation to another unit, or a job is to start it. */
   readonly isNamed: () => boolean
+  /** systemd keeps what it knows of it, also when it has ended well. */
+  readonly isRemembered: () => boolean
   /** Its stop is ordered, and may still wait for others. systemd restarts no such unit. */
   readonly isToStop: () => boolean
   /** It runs, or is about to. */

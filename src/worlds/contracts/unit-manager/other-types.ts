@@ -43,6 +43,21 @@ export function otherTypePromises(machine: () => UnitMachine): void {
     await on.reaches(b, 'active/running')
   })
 
+  promise('a timer goes on when its service has been refused as started too often', machine, async (on) => {
+    const [a, b] = [on.name('a.service'), on.name('a.timer')]
+    const seldom = unit(['StartLimitIntervalSec=4', 'StartLimitBurst=1'], 'Type=oneshot', `ExecStart=${BRIEFLY}`)
+    await on.put({ [a]: seldom, [b]: timer('OnActiveSec=100ms', 'OnUnitInactiveSec=500ms') })
+    await on.takes('start', b, 'failed/failed', a)
+    await on.reaches(a, 'activating/start')
+  })
+
+  promise('a timer fails when its service requires what is not there', machine, async (on) => {
+    const [a, b] = [on.name('a.service'), on.name('a.timer')]
+    await on.put({ [a]: unit([`Requires=${on.name('none.service')}`], SLEEPS), [b]: timer('OnActiveSec=100ms') })
+    await on.takes('start', b, 'failed/failed')
+    expect(on.shown(a)).toBe('inactive/dead')
+  })
+
   promise('a timer without a time has a bad setting', machine, async (on) => {
     const [a, b] = [on.name('a.service'), on.name('a.timer')]
     await on.put({ [a]: service(SLEEPS), [b]: timer() })
