@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals'
 import { QUICK } from '../machine/tuning.ts'
 import type { Schedule } from '../schedule/schedule.ts'
-import { doubtsAbout, doubtsOfUnit } from './doubts.ts'
+import { doubtsAbout, doubtsOfUnit, passedOverIn } from './doubts.ts'
 
 test('a schedule is warned of for a window of no length, and not for a short one', () => {
   const doubts = (length: string): readonly string[] => {
@@ -62,3 +62,36 @@ test.each([
     says.map((each) => expect.stringMatching(each)),
   ),
 )
+
+test.each([
+  [
+    { 'a.service': 'After=b.service', 'b.service': 'After=a.service' },
+    'a.service waits for b.service waits for a.service:',
+  ],
+  [
+    { 'a.service': 'After=b.service\nBefore=b.service', 'b.service': '' },
+    'a.service waits for b.service waits for a.service:',
+  ],
+  [
+    { 'a@.service': 'After=b@%i.service', 'b@.service': 'After=a@%i.service' },
+    'a@1.service waits for b@1.service waits',
+  ],
+  [{ 'a.timer': 'After=a.service', 'a.service': '' }, '(a timer, a path or a socket comes before its service)'],
+  [
+    { 'all.target': 'Wants=a.service', 'a.service': 'After=b.service', 'b.service': 'After=all.target' },
+    '(a target comes after what it wants or requires)',
+  ],
+  [{ 'all.target': 'Wants=a.service', 'a.service': 'After=all.target' }, undefined],
+  [
+    { 'a.service': 'Requires=b.service\nAfter=b.service', 'b.service': 'Requires=a.service\nBefore=a.service' },
+    undefined,
+  ],
+  [{ 'a.service': 'After=b.service\nBefore=b.service' }, undefined],
+])('the order of %j is warned of as: %s', (about, says) => {
+  const bodies = { service: '[Service]\nExecStart=/bin/app', timer: '[Timer]\nOnActiveSec=1', target: '' }
+  const files = Object.entries(about).map(([name, lines]) => ({
+    name,
+    text: `[Unit]\n${lines}\n${bodies[name.split('.')[1] as keyof typeof bodies]}\n`,
+  }))
+  expect(passedOverIn(files)).toEqual(says === undefined ? [] : [expect.stringContaining(says)])
+})

@@ -2,6 +2,7 @@
 // small keeps names of what it could do without.
 
 import { doubtsOf } from '../fleet/ctl/check.ts'
+import { orderCircleOf } from '../fleet/manager/jobs/order-circle.ts'
 import { isOnEveryMachine } from '../fleet/manager/read/machine-units.ts'
 import { type MachineOrder, machineOrdersOf } from '../fleet/manager/read/machine-orders.ts'
 import { ordersOf } from '../fleet/manager/read/orders.ts'
@@ -53,7 +54,7 @@ const PLAYED: Readonly<Record<MachineOrder['kind'], string>> = {
 
 /** Those that the unit gives, and those that it does not take. */
 function ofOrders(name: string, options: readonly UnitOption[]): readonly string[] {
-  const unit = { name: name.replace('@.', '@1.'), options }
+  const unit = { name: anInstanceOf(name), options }
   // the simulation has only fleet's units, and reloads none
   const matter = ordersOf(unit).filter(
     ({ verb, units }) =>
@@ -83,19 +84,39 @@ function startedByMachine(unit: string, option: UnitOption): readonly string[] {
   ]
 }
 
-/** The same of several, each by its name. Instances share a text, which is spoken of once. */
-export function passedOverIn(units: readonly (NamedUnit & { readonly unit?: string })[]): readonly string[] {
-  return [...Map.groupBy(units, ({ text }) => text)].flatMap(([text, [first]]) => {
+type File = NamedUnit & { readonly unit?: string }
+
+/** The same of several, each by its name, and what is wrong with them together. Instances share a text, which is spoken of once. */
+export function passedOverIn(files: readonly File[]): readonly string[] {
+  const read = files.flatMap(({ name, unit = name, text }) => {
     try {
-      const doubts =
-        text === undefined || !first ? [] : doubtsOfUnit(first.unit ?? first.name, parseTypedUnitFile(text))
-      return doubts.map((doubt) => `${first?.name}: ${doubt}`)
+      return text === undefined ? [] : { name, unit, text, options: parseTypedUnitFile(text) }
     } catch (error) {
       if (error instanceof UnitFileInvalid) return [] // its step fails, and says why
       throw error
     }
   })
+  const ofEach = [...Map.groupBy(read, ({ text }) => text).values()].flatMap(([first]) =>
+    first ? doubtsOfUnit(first.unit, first.options).map((doubt) => `${first.name}: ${doubt}`) : [],
+  )
+  // of a unit that is replaced the last file counts
+  const last = new Map(read.map(({ unit, options }) => [unit, { name: anInstanceOf(unit), options }]))
+  const circle = orderCircleOf([...last.values()])
+  return circle ? [...ofEach, circleWords(circle)] : ofEach
 }
+
+function circleWords(circle: readonly string[]): string {
+  const unsaid = [
+    ...(circle.some((name) => /\.(?:timer|path|socket)$/.test(name))
+      ? ['a timer, a path or a socket comes before its service']
+      : []),
+    ...(circle.some((name) => name.endsWith('.target')) ? ['a target comes after what it wants or requires'] : []),
+  ]
+  const why = unsaid.length === 0 ? '' : ` (${unsaid.join('; ')})`
+  return `${[...circle, circle[0]].join(' waits for ')}${why}: where they meet, systemd refuses a start or a stop, or leaves one out`
+}
+
+const anInstanceOf = (name: string): string => name.replace('@.', '@1.')
 
 /** Keys that no unit can mean, next to a name that one has and of which nothing is said. */
 export function misspeltApps(apps: Schedule['apps'] = {}, units: readonly NamedUnit[]): readonly string[] {
