@@ -2,9 +2,9 @@
 // small keeps names of what it could do without.
 
 import { doubtsOf } from '../fleet/ctl/check.ts'
-import { orderCircleOf } from '../fleet/manager/jobs/order-circle.ts'
 import { isOnEveryMachine } from '../fleet/manager/read/machine-units.ts'
 import { type MachineOrder, machineOrdersOf } from '../fleet/manager/read/machine-orders.ts'
+import { orderCircleOf } from '../fleet/manager/read/order.ts'
 import { ordersOf } from '../fleet/manager/read/orders.ts'
 import { passedOverBySystemd } from '../fleet/manager/read/passed-over.ts'
 import { Settings } from '../fleet/manager/read/settings.ts'
@@ -99,10 +99,15 @@ export function passedOverIn(files: readonly File[]): readonly string[] {
   const ofEach = [...Map.groupBy(read, ({ text }) => text).values()].flatMap(([first]) =>
     first ? doubtsOfUnit(first.unit, first.options).map((doubt) => `${first.name}: ${doubt}`) : [],
   )
-  // of a unit that is replaced the last file counts
-  const last = new Map(read.map(({ unit, options }) => [unit, { name: anInstanceOf(unit), options }]))
-  const circle = orderCircleOf([...last.values()])
-  return circle ? [...ofEach, circleWords(circle)] : ofEach
+  return [...ofEach, ...doubtsOfOrder(read)]
+}
+
+/** Where `After=` and `Before=` go round in a circle. Of a unit that is replaced the last file counts. */
+export function doubtsOfOrder(
+  files: readonly { readonly unit: string; readonly options: readonly UnitOption[] }[],
+): readonly string[] {
+  const circle = orderCircleOf(files.map(({ unit, options }) => ({ name: anInstanceOf(unit), options })))
+  return circle ? [circleWords(circle)] : []
 }
 
 function circleWords(circle: readonly string[]): string {

@@ -37,6 +37,12 @@ afterEach(async () => {
 })
 
 describe('a folder of units', () => {
+  test('is warned of where its units wait for each other', async () => {
+    await put({ 'job.timer': '[Unit]\nAfter=job.service\n[Timer]\nOnActiveSec=1\n', 'job.service': APP })
+    expect(readUnits(folder)).toHaveLength(2)
+    expect(warned).toContain('job.service waits for job.timer waits for job.service')
+  })
+
   test('leaves out the template of a socket that accepts connections, whose instances nobody else is to start', async () => {
     const socket = (accept: string): string => `[Socket]\nListenStream=7\nAccept=${accept}\n`
     await put({ 'echo.socket': socket('Yes'), 'echo@.service': APP, 'web.socket': socket('no'), 'web@.service': APP })

@@ -9,7 +9,7 @@ import { acceptsItself } from '../fleet/manager/read/ties.ts'
 import { isRecognised } from '../fleet/unit-file/names.ts'
 import { UnitFileInvalid } from '../fleet/unit-file/parse.ts'
 import { parseTypedUnitFile } from '../fleet/unit-file/typed.ts'
-import { doubtsOfUnit } from './doubts.ts'
+import { doubtsOfOrder, doubtsOfUnit } from './doubts.ts'
 import { isDropIn, warnOfDropIn } from './drop-ins.ts'
 import { UsageError } from './exit.ts'
 import { notice } from './notice.ts'
@@ -47,6 +47,8 @@ export function readUnits(path: string): readonly DrawnUnit[] {
       `${socket.name} is to start it for each connection, and fleet puts no template on a machine`,
     )
   }
+  const files = [...units.values()].map(({ name, text }) => ({ unit: name, options: parseTypedUnitFile(text) }))
+  for (const doubt of doubtsOfOrder(files)) notice('mind', `${path}: ${doubt}`)
   for (const file of found.filter(isDropIn)) warnOfDropIn(file)
   const others = found.filter((each) => !isRecognised(each) && !isDropIn(each)).map((each) => relative(path, each))
   if (units.size === 0) {

@@ -37,6 +37,17 @@ test('a unit lacks what those lack that it needs, and nothing in a circle', () =
   expect(['BindsTo=c.service', 'Wants=c.service', 'Requires=a.service'].map(lacks)).toEqual([true, false, false])
 })
 
+test('units that need each other first cannot be had', () => {
+  const lacks = (last: string): boolean => {
+    const here = units({
+      'a.service': ['launched', 'Requires=b.service', 'After=b.service'],
+      'b.service': ['loaded', last],
+    })
+    return lacksUnit(here.get('a.service')!.unit, (name) => here.get(name)?.unit)
+  }
+  expect(['After=a.service', 'Before=a.service'].map(lacks)).toEqual([true, false])
+})
+
 test('what is only loaded is on call for what is to run, also in turn', () => {
   const chain = {
     'b.service': ['loaded', 'Wants=c.service'],

@@ -1,6 +1,7 @@
 // What a unit's file says of other units, as far as fleet has to know: systemd starts and stops units for each other, whatever
 // fleet wants of them.
 
+import { orderCircleOf } from '../manager/read/order.ts'
 import { startedByOrder } from '../manager/read/orders.ts'
 import { readTriggered } from '../manager/read/trigger.ts'
 import { readRelations, type Relation } from '../manager/read/relations.ts'
@@ -55,18 +56,21 @@ function read(unit: Written): Ties {
 }
 
 /**
- * Whether it needs a unit that is not to be on its machine, or one that does so in turn, or cannot have them all at once: systemd may
- * never start it then, however long one waits.
+ * Whether it needs a unit that is not to be on its machine, or one that does so in turn, or cannot have them all at once, or in any
+ * order: systemd may never start it then, however long one waits.
  * @param here undefined: that unit is not to be on the machine
  */
 export function lacksUnit(first: Unit, here: (name: UnitName) => Unit | undefined): boolean {
   const needed = new Set(tiesOf(first).needs)
+  if (needed.size === 0) return isAtOdds(first, needed, here)
+  const together = [first]
   for (const name of needed) {
     const unit = here(name)
     if (unit === undefined) return true
+    together.push(unit)
     for (const next of tiesOf(unit).needs) needed.add(next)
   }
-  return isAtOdds(first, needed, here)
+  return isAtOdds(first, needed, here) || orderCircleOf(together) !== undefined
 }
 
 /** Whether it, or one that it needs, conflicts with one that it is stopped with. */

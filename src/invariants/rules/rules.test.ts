@@ -163,7 +163,7 @@ describe('the judge and the reference agree', () => {
   test('what units do to each other, and which of them are on call', () => {
     const names = ['a.service', 'b.service', 'c@1.service', 'a.timer', 'b.socket', 'c@1.path']
     const relation = fc.constantFrom(
-      ...'Requires Requisite BindsTo PartOf Wants OnFailure OnSuccess Conflicts After'.split(' '),
+      ...'Requires Requisite BindsTo PartOf Wants OnFailure OnSuccess Conflicts After Before'.split(' '),
       ...['Upholds', 'PropagatesStopTo', 'StopPropagatedFrom'],
     )
     const line = fc.oneof(

@@ -1,17 +1,20 @@
 // What follows for the units of a machine from their ties to each other, as the judge reads it.
 
+import { orderCircleOf } from '../../fleet/manager/read/order.ts'
 import { ordersOf } from '../../fleet/manager/read/orders.ts'
 import { Settings } from '../../fleet/manager/read/settings.ts'
 import { type Tie, tiesOf } from '../../fleet/manager/read/ties.ts'
 import type { TargetState, Unit, UnitName } from '../../fleet/unit.ts'
 
 /**
- * Whether all that it needs is there, and all that those need; and none of them stops another, or one that another is stopped with.
+ * Whether all that it needs is there, and all that those need; and none of them stops another, or one that another is stopped with;
+ * and they do not wait for each other in a circle.
  * @param there undefined: it is not
  */
 export function hasAllItNeeds(unit: Unit, there: (name: UnitName) => Unit | undefined): boolean {
   if (tiesOf(unit).follows.length === 0) return true
   const [needed, followed] = [reached(unit, 'needs', there), reached(unit, 'follows', there)]
+  if (orderCircleOf(needed) !== undefined) return false
   return needed.every(
     (one) =>
       tiesOf(one).needs.every((name) => there(name) !== undefined) && !followed.some((other) => shutsOut(one, other)),

@@ -6,7 +6,7 @@
 import { fail, now, ok, type Outcome, type Program } from '../../../runtime/operation.ts'
 import type { UnitName } from '../../unit.ts'
 import type { LoadedUnit } from '../loaded-unit.ts'
-import { circleAmong } from './circle.ts'
+import { circleAmong } from '../read/circle.ts'
 import { notFound } from '../read/not-found.ts'
 import { StartLimit } from '../run/restart.ts'
 import { dueFor, KEPT_AT_MOST } from './due.ts'

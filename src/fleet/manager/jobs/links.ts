@@ -3,6 +3,7 @@
 // Source: systemd.unit(5), "Mapping of unit properties to their inverses"; src/core/unit-dependency-atom.c.
 
 import type { UnitName } from '../../unit.ts'
+import { comesAfter, type Related } from '../read/order.ts'
 import type { Relation, Relations } from '../read/relations.ts'
 
 /** From one unit ("it") to others ("they"). */
@@ -55,28 +56,16 @@ const MEANING: { readonly [Kind in Relation]: Readonly<Record<'own' | 'others', 
 
 const NONE: readonly UnitName[] = []
 
-/** What is read of a unit's file. */
-export interface Linked {
-  readonly name: UnitName
-  readonly relations?: Relations | undefined
-  /** See Definition. */
-  readonly isOrderedByDefault: boolean
-}
-
 export class Links {
   readonly #links = new Map<string, UnitName[]>()
   /** All units that have a link to another one. */
   readonly units = new Set<UnitName>()
 
-  constructor(units: readonly Linked[] = []) {
-    for (const { name, relations } of units) if (relations) this.#add(name, relations)
-    for (const { name, relations } of units) {
-      const after = relations?.afterByDefault?.filter(
-        (other) =>
-          units.some((unit) => unit.name === other && unit.isOrderedByDefault) &&
-          !this.of('before', name).includes(other),
-      )
-      if (after) this.#add(name, { after })
+  constructor(units: readonly Related[] = []) {
+    for (const unit of units) {
+      if (unit.relations) this.#add(unit.name, unit.relations)
+      if (!unit.relations?.afterByDefault) continue
+      this.#add(unit.name, { after: units.flatMap((other) => (comesAfter(unit, other) ? other.name : [])) })
     }
   }
 

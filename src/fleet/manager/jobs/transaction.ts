@@ -5,7 +5,7 @@
 
 import { fail, ok, type Outcome } from '../../../runtime/operation.ts'
 import type { UnitName } from '../../unit.ts'
-import { circleAmong } from './circle.ts'
+import { circleAmong } from '../read/circle.ts'
 import { contradict, type JobKind, merged, waitsFor } from './job-kinds.ts'
 import type { Link, Links } from './links.ts'
 import { isUp, type State } from './state.ts'
