@@ -10,10 +10,11 @@ import { circleAmong } from '../read/circle.ts'
 import { notFound } from '../read/not-found.ts'
 import { StartLimit } from '../run/restart.ts'
 import { dueFor, KEPT_AT_MOST } from './due.ts'
+import { afterEnd, beforeRestart } from './following.ts'
 import { byPriority, type JobKind, merged, takesDown, waitsFor } from './job-kinds.ts'
 import { type Link, Links } from './links.ts'
 import { Rounds } from './rounds.ts'
-import { isUp, type Seen, seen, stateOf } from './state.ts'
+import { type Seen, seen, stateOf } from './state.ts'
 import { type Order, type Plan, planOf, type Units } from './transaction.ts'
 
 interface Job {
@@ -147,6 +148,10 @@ export class Jobs {
     if (order.kind === 'stop' || (yield* this.#mayRun(order.unit))) yield* this.#order(order)
   }
 
+  *#followAll(orders: Iterable<Order>): Program<void> {
+    for (const order of orders) yield* this.#follow(order)
+  }
+
   /** New jobs take the place of old ones, but for those that do as much already. */
   *#take(plan: Plan): Program<void> {
     const calledOff = new Map<LoadedUnit, boolean>()
@@ -267,32 +272,10 @@ export class Jobs {
     const isForeseen = job !== undefined && !(job.kind === 'start' && job.began)
     // also a job that still waits for others; and on the way to its restart a unit is down for a moment
     if (job && takesDown(job.kind) && is !== 'up' && is !== 'goes-down') this.#wentDown(job)
-    if (was === 'up' && !isForeseen) yield* this.#endWith(name)
-    if (is === 'restarts' && !isForeseen) yield* this.#catchUp(name)
+    if (was === 'up' && !isForeseen) yield* this.#followAll(afterEnd(name, this.#links, this.#units))
+    if (is === 'restarts' && !isForeseen) yield* this.#followAll(beforeRestart(name, this.#links, this.#units))
     if (is === 'failed') yield* this.#startAll('onFailure', name)
     if (is === 'ended' && was !== 'failed') yield* this.#startAll('onSuccess', name)
-  }
-
-  /** Stops those that end with a unit. */
-  *#endWith(name: UnitName): Program<void> {
-    for (const unit of this.#links.of('endsWith', name))
-      if (this.#isUp(unit)) yield* this.#follow({ unit, kind: 'stop' })
-  }
-
-  /** A unit that waits for its restart counts as one that is starting: those that it need not wait for are seen to now. */
-  *#catchUp(name: UnitName): Program<void> {
-    const of = (link: Link): readonly UnitName[] => this.#links.of(link, name)
-    for (const unit of [...of('requires'), ...of('wants')]) {
-      if (this.#isUp(unit) || of('after').includes(unit)) continue
-      yield* this.#follow({ unit, kind: 'start', yields: !of('requires').includes(unit) })
-    }
-    for (const unit of [...of('conflicts'), ...of('conflictedBy')]) {
-      if (this.#isUp(unit)) yield* this.#follow({ unit, kind: 'stop' })
-    }
-  }
-
-  #isUp(name: UnitName): boolean {
-    return isUp(stateOf(this.#unit(name)))
   }
 
   /** Starts or stops a unit without a job that is not as its relations have it. */
