@@ -7,19 +7,22 @@ export function circleAmong(
   units: Iterable<UnitName>,
   waitsFor: (unit: UnitName) => readonly UnitName[],
 ): readonly UnitName[] | undefined {
-  const path: UnitName[] = []
+  // no recursion: a schedule may have thousands of units, each after the next
+  const path: { readonly unit: UnitName; readonly others: Iterator<UnitName, undefined> }[] = []
+  const onPath = new Map<UnitName, number>()
   const clear = new Set<UnitName>()
-  const search = (from: Iterable<UnitName>): readonly UnitName[] | undefined => {
-    for (const unit of from) {
-      if (clear.has(unit)) continue
-      if (path.includes(unit)) return path.slice(path.indexOf(unit))
-      path.push(unit)
-      const circle = search(waitsFor(unit))
-      if (circle) return circle
+  const first = Iterator.from(units)
+  for (;;) {
+    const last = path.at(-1)
+    const { value: unit } = (last?.others ?? first).next()
+    if (unit === undefined) {
+      if (last === undefined) return undefined
       path.pop()
-      clear.add(unit)
+      clear.add(last.unit)
+    } else if (!clear.has(unit)) {
+      if (onPath.has(unit)) return path.slice(onPath.get(unit)).map((each) => each.unit)
+      onPath.set(unit, path.length)
+      path.push({ unit, others: waitsFor(unit).values() })
     }
-    return undefined
   }
-  return search(units)
 }

@@ -33,9 +33,16 @@ type Written = Pick<Unit, 'name' | 'options'>
 /** Each comes after the next, and the last after the first. Undefined: there is no such circle. */
 export function orderCircleOf(units: Iterable<Written>): readonly UnitName[] | undefined {
   const all = new Map(Array.from(units, (unit) => [unit.name, related(unit)]))
+  const saidBefore = new Map<UnitName, UnitName[]>()
+  for (const { name, relations } of all.values())
+    for (const later of relations?.before ?? []) saidBefore.getOrInsert(later, []).push(name)
   return circleAmong(all.keys(), (name) => {
     const unit = all.get(name) as Related // only their names are gone through
-    return [...all.values()].flatMap((other) => (comesAfter(unit, other) ? other.name : []))
+    const { after = [], afterByDefault = [] } = unit.relations ?? {}
+    return [...after, ...afterByDefault, ...(saidBefore.get(name) ?? [])].filter((named) => {
+      const other = all.get(named)
+      return other !== undefined && comesAfter(unit, other)
+    })
   })
 }
 
