@@ -271,7 +271,8 @@ export class Jobs {
     const job = this.#jobs.get(name)
     const isForeseen = job !== undefined && !(job.kind === 'start' && job.began)
     // also a job that still waits for others; and on the way to its restart a unit is down for a moment
-    if (job && takesDown(job.kind) && is !== 'up' && is !== 'goes-down') this.#wentDown(job)
+    const isDown = is === 'ended' || is === 'failed' || (is === 'restarts' && job?.kind === 'restart')
+    if (job && takesDown(job.kind) && isDown) this.#wentDown(job)
     if (was === 'up' && !isForeseen) yield* this.#followAll(afterEnd(name, this.#links, this.#units))
     if (is === 'restarts' && !isForeseen) yield* this.#followAll(beforeRestart(name, this.#links, this.#units))
     if (is === 'failed') yield* this.#startAll('onFailure', name)
