@@ -10,6 +10,7 @@ import { passedOverBySystemd } from '../fleet/manager/read/passed-over.ts'
 import { Settings } from '../fleet/manager/read/settings.ts'
 import { specifiersOf } from '../fleet/manager/read/specifiers.ts'
 import { tiesOf } from '../fleet/manager/read/ties.ts'
+import { isTrigger } from '../fleet/manager/read/trigger.ts'
 import { UnitFileInvalid } from '../fleet/unit-file/parse.ts'
 import { parseTypedUnitFile } from '../fleet/unit-file/typed.ts'
 import type { UnitOption } from '../fleet/unit-file/unit-file.ts'
@@ -88,18 +89,26 @@ type File = NamedUnit & { readonly unit?: string }
 
 /** The same of several, each by its name, and what is wrong with them together. Instances share a text, which is spoken of once. */
 export function passedOverIn(files: readonly File[]): readonly string[] {
+  const texts = new Map<string, readonly UnitOption[] | undefined>()
+  const ofEach: string[] = []
   const read = files.flatMap(({ name, unit = name, text }) => {
-    try {
-      return text === undefined ? [] : { name, unit, text, options: parseTypedUnitFile(text) }
-    } catch (error) {
-      if (error instanceof UnitFileInvalid) return [] // its step fails, and says why
-      throw error
-    }
+    if (text === undefined) return []
+    const isNew = !texts.has(text)
+    const options = texts.getOrInsertComputed(text, optionsIfValid)
+    if (options === undefined) return []
+    if (isNew) ofEach.push(...doubtsOfUnit(unit, options).map((doubt) => `${name}: ${doubt}`))
+    return { unit, options }
   })
-  const ofEach = [...Map.groupBy(read, ({ text }) => text).values()].flatMap(([first]) =>
-    first ? doubtsOfUnit(first.unit, first.options).map((doubt) => `${first.name}: ${doubt}`) : [],
-  )
   return [...ofEach, ...doubtsOfOrder(read)]
+}
+
+function optionsIfValid(text: string): readonly UnitOption[] | undefined {
+  try {
+    return parseTypedUnitFile(text)
+  } catch (error) {
+    if (error instanceof UnitFileInvalid) return undefined // its step fails, and says why
+    throw error
+  }
 }
 
 /** Where `After=` and `Before=` go round in a circle. Of a unit that is replaced the last file counts. */
@@ -112,9 +121,7 @@ export function doubtsOfOrder(
 
 function circleWords(circle: readonly string[]): string {
   const unsaid = [
-    ...(circle.some((name) => /\.(?:timer|path|socket)$/.test(name))
-      ? ['a timer, a path or a socket comes before its service']
-      : []),
+    ...(circle.some(isTrigger) ? ['a timer, a path or a socket comes before its service'] : []),
     ...(circle.some((name) => name.endsWith('.target')) ? ['a target comes after what it wants or requires'] : []),
   ]
   const why = unsaid.length === 0 ? '' : ` (${unsaid.join('; ')})`

@@ -9,6 +9,7 @@ import { acceptsItself } from '../fleet/manager/read/ties.ts'
 import { isRecognised } from '../fleet/unit-file/names.ts'
 import { UnitFileInvalid } from '../fleet/unit-file/parse.ts'
 import { parseTypedUnitFile } from '../fleet/unit-file/typed.ts'
+import type { UnitOption } from '../fleet/unit-file/unit-file.ts'
 import { doubtsOfOrder, doubtsOfUnit } from './doubts.ts'
 import { isDropIn, warnOfDropIn } from './drop-ins.ts'
 import { UsageError } from './exit.ts'
@@ -20,13 +21,18 @@ const PASSED_OVER = /^(?:\..*|node_modules)$/
 
 const MOST_NAMED = 5
 
+interface Read extends DrawnUnit {
+  readonly file: string
+  readonly options: readonly UnitOption[]
+}
+
 /**
  * The units of a folder, or of one file, and a line to people about each that is left out.
  * @throws UsageError where there is none
  */
 export function readUnits(path: string): readonly DrawnUnit[] {
   const found = filesIn(path)
-  const units = new Map<string, DrawnUnit & { readonly file: string }>()
+  const units = new Map<string, Read>()
   const leaveOut = (file: string, why: string): void => notice('left out', `${file}: ${why}`)
   for (const file of found.filter((each) => isRecognised(each))) {
     const name = basename(file)
@@ -34,8 +40,8 @@ export function readUnits(path: string): readonly DrawnUnit[] {
     const same = units.get(name)
     if ('why' in read) leaveOut(file, read.why)
     else if (same === undefined) {
-      units.set(name, { name, text: read.text, file })
-      for (const doubt of read.doubts) notice('mind', `${file}: ${doubt}`)
+      units.set(name, { name, file, ...read })
+      for (const doubt of doubtsOfUnit(name, read.options)) notice('mind', `${file}: ${doubt}`)
     } else if (same.text !== read.text) leaveOut(file, `${same.file} has the same name, and another text`)
   }
   for (const socket of [...units.values()].filter(isAcceptingSocket)) {
@@ -47,7 +53,7 @@ export function readUnits(path: string): readonly DrawnUnit[] {
       `${socket.name} is to start it for each connection, and fleet puts no template on a machine`,
     )
   }
-  const files = [...units.values()].map(({ name, text }) => ({ unit: name, options: parseTypedUnitFile(text) }))
+  const files = [...units.values()].map(({ name, options }) => ({ unit: name, options }))
   for (const doubt of doubtsOfOrder(files)) notice('mind', `${path}: ${doubt}`)
   for (const file of found.filter(isDropIn)) warnOfDropIn(file)
   const others = found.filter((each) => !isRecognised(each) && !isDropIn(each)).map((each) => relative(path, each))
@@ -62,8 +68,7 @@ export function readUnits(path: string): readonly DrawnUnit[] {
   return [...units.values()].map(({ name, text }) => ({ name, text }))
 }
 
-const isAcceptingSocket = ({ name, text }: DrawnUnit): boolean =>
-  name.endsWith('.socket') && acceptsItself({ name, options: parseTypedUnitFile(text) })
+const isAcceptingSocket = (unit: Read): boolean => unit.name.endsWith('.socket') && acceptsItself(unit)
 
 /** In an order that does not hang on the file system. A link to a folder is not followed: it could lead round in circles. */
 function filesIn(path: string): readonly string[] {
@@ -83,16 +88,13 @@ function filesIn(path: string): readonly string[] {
   }
 }
 
-/** @returns `doubts`: what of it fleet or systemd pass over */
-function unitIn(
-  file: string,
-): { readonly text: string; readonly doubts: readonly string[] } | { readonly why: string } {
+function unitIn(file: string): Pick<Read, 'text' | 'options'> | { readonly why: string } {
   try {
     const text = readText(file)
     const options = parseTypedUnitFile(text)
     const problem = findingsOf(basename(file), options).find(({ kind }) => kind === 'problem')
     if (problem) return { why: problem.text }
-    return { text, doubts: doubtsOfUnit(basename(file), options) }
+    return { text, options }
   } catch (error) {
     if (error instanceof UsageError) return { why: error.message.replace(`${file}: `, '') }
     if (error instanceof UnitFileInvalid) return { why: error.message }

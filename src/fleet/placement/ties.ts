@@ -3,7 +3,7 @@
 
 import { orderCircleOf } from '../manager/read/order.ts'
 import { startedByOrder } from '../manager/read/orders.ts'
-import { readTriggered } from '../manager/read/trigger.ts'
+import { isTrigger, readTriggered } from '../manager/read/trigger.ts'
 import { readRelations, type Relation } from '../manager/read/relations.ts'
 import { Settings } from '../manager/read/settings.ts'
 import { specifiersOf } from '../manager/read/specifiers.ts'
@@ -25,8 +25,6 @@ type Written = Pick<Unit, 'name' | 'options'>
 
 const NO_TIES: Ties = { starts: [], needs: [], follows: [], rivals: [] }
 
-const TRIGGER = /\.(?:timer|path|socket)$/
-
 const known = new WeakMap<Written, Ties>()
 
 export function tiesOf(unit: Written): Ties {
@@ -38,7 +36,7 @@ export function tiesOf(unit: Written): Ties {
 function read(unit: Written): Ties {
   const { name, options } = unit
   const ordered = startedByOrder(unit)
-  if (!TRIGGER.test(name) && ordered.length === 0 && !options.some(({ section }) => section === 'Unit')) return NO_TIES
+  if (!isTrigger(name) && ordered.length === 0 && !options.some(({ section }) => section === 'Unit')) return NO_TIES
   const [settings, expand] = [new Settings(options), specifiersOf(name, {})]
   const relations = readRelations(name, settings, expand) ?? {}
   const triggered = readTriggered(name, settings, expand)
@@ -62,7 +60,6 @@ function read(unit: Written): Ties {
  */
 export function lacksUnit(first: Unit, here: (name: UnitName) => Unit | undefined): boolean {
   const needed = new Set(tiesOf(first).needs)
-  if (needed.size === 0) return isAtOdds(first, needed, here)
   const together = [first]
   for (const name of needed) {
     const unit = here(name)
@@ -70,7 +67,7 @@ export function lacksUnit(first: Unit, here: (name: UnitName) => Unit | undefine
     together.push(unit)
     for (const next of tiesOf(unit).needs) needed.add(next)
   }
-  return isAtOdds(first, needed, here) || orderCircleOf(together) !== undefined
+  return isAtOdds(first, needed, here) || (together.length > 1 && orderCircleOf(together) !== undefined)
 }
 
 /** Whether it, or one that it needs, conflicts with one that it is stopped with. */

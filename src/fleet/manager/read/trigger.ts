@@ -21,6 +21,9 @@ const SECTIONS: ReadonlyMap<string, string> = new Map([
   ['.socket', 'Socket'],
 ])
 
+/** Whether it is a timer, a path or a socket. */
+export const isTrigger = (unit: UnitName): boolean => SECTIONS.has(unit.slice(unit.lastIndexOf('.')))
+
 /** Of several, a socket takes the last and the others the first. */
 function saidIn(section: string, unit: UnitName, settings: Settings, expand: Expand): UnitName | undefined {
   const other = (word: string): UnitName | undefined => (word === unit ? undefined : unitNamed(word, unit))

@@ -2,6 +2,7 @@
 
 import type { MachineId, ServiceFact } from '../../../../history/event.ts'
 import { START_REFUSED } from '../../../../fleet/manager/read/by-dependency.ts'
+import { isTrigger } from '../../../../fleet/manager/read/trigger.ts'
 import type { UnitName } from '../../../../fleet/unit.ts'
 import type { Properties } from './client.ts'
 
@@ -50,7 +51,7 @@ export class Failures {
 
   /** A unit that starts a service may be refused for that one's sake: then only its job fails, and its own result stays as it is. */
   #isRefused(unit: UnitName): boolean {
-    return /\.(?:timer|path|socket)$/.test(unit) && NO_FAILURES.has(this.#results.get(unit) ?? 'success')
+    return isTrigger(unit) && NO_FAILURES.has(this.#results.get(unit) ?? 'success')
   }
 
   async #tell(unit: UnitName, result: string): Promise<void> {
