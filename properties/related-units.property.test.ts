@@ -58,6 +58,12 @@ test('a unit that refuses its stop is told as the reason', () => {
   expect(said).toContainEqual(expect.stringMatching(/^fleet-settles: .*with RefuseManualStop=yes/))
 })
 
+test('also where another one needs it', () => {
+  const db = start('db.service', 'RefuseManualStop=yes')
+  const said = objections(db, start('web.service', 'Wants=db.service'), order('stop', 'db.service', 2 * MINUTE))
+  expect(said).toContainEqual(expect.stringMatching(/^stopped-though-needed: .*with RefuseManualStop=yes/))
+})
+
 test.each([
   ['restart', []],
   ['stop', undecided(/web\.service had run, and is down in the end/)],

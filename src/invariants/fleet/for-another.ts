@@ -24,7 +24,7 @@ export function isStoppedForAnother(view: View, { unit: name, machine, hash, at 
   if (stopsWhenUnneeded(unit)) return true
   const lagMs = view.tuning.callTimeoutMs
   const since = waitedSince(view, machine, name, at)
-  if (isLed(view, name) && mayBeOrdered(view, { unit: name, machine }, since - lagMs, at + lagMs)) return true
+  if (isLed(view, name) && whoMayOrder(view, { unit: name, machine }, since - lagMs, at + lagMs)) return true
   const near = statesAt(view, machine).between(since - lagMs, at + lagMs + (view.tuning.fleet?.stopTimeoutMs ?? 0))
   const followed = followedBy(view, unit)
   const rivals = rivalsOf(view, unit)
@@ -37,9 +37,9 @@ export function isStoppedForAnother(view: View, { unit: name, machine, hash, at 
   return silent.size > 0 && wasCalledOff(view, silent, since, at)
 }
 
-/** A unit that names this one to `systemctl` was at work on its machine. A short run may show only by its process. */
-function mayBeOrdered(view: View, { unit, machine }: OfUnit, from: number, until: number): boolean {
-  return everyUnitOf(view).some((other) => {
+/** A unit that names this one to `systemctl`, and was at work on its machine. A short run may show only by its process. */
+export function whoMayOrder(view: View, { unit, machine }: OfUnit, from: number, until: number): Unit | undefined {
+  return everyUnitOf(view).find((other) => {
     if (!isAmong(new Set(orderedBy(other)), unit)) return false
     const place = placeOf({ unit: other.name, machine })
     const states = statesOn(view, place)

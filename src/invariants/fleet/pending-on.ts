@@ -72,7 +72,7 @@ export function* pendingOn(known: KnownOfUnits, id: MachineId): Generator<string
 }
 
 /** Where the unit's own file has systemd leave its process alive, the reader should not look for the reason in the platform. */
-function leftBy(unit: Unit | undefined): string {
+export function leftBy(unit: Unit | undefined): string {
   const options = unit?.options ?? []
   const mode = options.findLast(({ name }) => name === 'KillMode')
   if (mode?.value === 'none') return ' (with KillMode=none, only ExecStop= would have ended it)'

@@ -8,7 +8,8 @@ import type { View } from '../history/view.ts'
 import { each, type Invariant } from '../invariant.ts'
 import { statesAt } from './by-subject.ts'
 import { copiesOf, type Copy, endOf } from './copies.ts'
-import { fleetIdOf, registryAt, registryDuring, sharesId } from './registry-history.ts'
+import { leftBy } from './pending-on.ts'
+import { fleetIdOf, registryAt, registryDuring, sharesId, unitOf } from './registry-history.ts'
 import { wantedOn } from './wanted-on.ts'
 
 /** An order to stop a unit that ran as it was to, and that another one on its machine has systemd start. */
@@ -35,7 +36,7 @@ export const stoppedThoughNeeded: Invariant = {
       const { written, copy, dueAt } = order
       if (endOf(copy) <= dueAt || mayBeUnderWay(view, order)) return undefined
       return {
-        says: `${copy.unit} was to stop from ${clock(written.at)} on, and at ${clock(dueAt)} it still ran on ${copy.machine}, which had done nothing about that.`,
+        says: `${copy.unit} was to stop from ${clock(written.at)} on, and at ${clock(dueAt)} it still ran on ${copy.machine}, which had done nothing about that${leftBy(unitOf(view, copy.unit, copy.up.hash))}.`,
         at: dueAt,
         events: [copy.up.id, written.id],
       }

@@ -8,6 +8,7 @@ import type { View } from '../history/view.ts'
 import { shutsOut } from '../rules/ties.ts'
 import { byFleetId, statesAt } from './by-subject.ts'
 import { isOwnEnd } from './copies.ts'
+import { whoMayOrder } from './for-another.ts'
 import type { Stay } from './has-run.ts'
 import { registryOf, unitOf } from './registry-history.ts'
 import { isAtRest } from './shown-units.ts'
@@ -22,8 +23,10 @@ export function whyNotRun(view: View, unit: string, stay?: Stay): string {
     event.unit === unit &&
     (stay === undefined ||
       (event.at >= stay.since && 'machine' in event && (byFleetId(event, view) ?? event.machine) === stay.machine))
-  const last = <K extends (typeof WITNESSES)[number]>(kind: K): EventOf<K> | undefined =>
-    eventsOf(view, kind).findLast(counts)
+  const last = <K extends (typeof WITNESSES)[number]>(
+    kind: K,
+    will: (event: EventOf<K>) => boolean = () => true,
+  ): EventOf<K> | undefined => eventsOf(view, kind).findLast((event) => counts(event) && will(event))
   const [failed, shown] = [last('unit.failed'), last('unit.state')]
   // a command that is stopped half-way counts as a failure
   const rival = shown && (failed?.result ?? 'signal') === 'signal' ? rivalOf(view, shown) : undefined
@@ -31,13 +34,15 @@ export function whyNotRun(view: View, unit: string, stay?: Stay): string {
     return `had to give way to ${rival} on ${shown.machine}: Conflicts= under [Unit] has systemd stop one of them, and only under [X-Fleet] keeps them apart`
   }
   if (failed) return failedWords(failed)
-  const task = last('unit.task-failed')
-  if (task && stay) return `could not be started on ${task.machine} (${task.why})`
-  if (task) return `has not run: ${task.machine} could not ${task.task} it (${task.why})`
   const ended = last('unit.down')
-  if (ended && isOwnEnd(ended)) return `ended by itself on ${ended.machine}: ${ended.how}`
+  // what stopped it later does not say why it had not lasted until then
+  const own = stay && ended && !isOwnEnd(ended) ? undefined : last('unit.down', isOwnEnd)
+  const task = last('unit.task-failed', ({ task: kind }) => own === undefined || TOWARDS_A_START.has(kind))
+  const begun = last('unit.state', ({ active }) => active === 'activating' || active === 'active')
+  if (task && task.at >= Math.max(begun?.at ?? 0, own?.at ?? 0)) return taskWords(task, stay)
+  if (own) return `ended by itself on ${own.machine}: ${own.how}`
   if (shown?.active === 'active') return silentWords(shown.machine, unitOf(view, unit, shown.hash))
-  if (ended && stay) return `was stopped on ${ended.machine}, as with a unit that it is bound to, and not started again`
+  if (ended && stay) return `was stopped on ${ended.machine}, ${stopWords(view, ended, stay)}, and not started again`
   if (ended) return `was stopped on ${ended.machine} before it had run or answered`
   if (shown && shown.load !== 'not-found') {
     const isRead = shown.load === 'loaded'
@@ -47,6 +52,17 @@ export function whyNotRun(view: View, unit: string, stay?: Stay): string {
   if (homeless) return `has not run: no machine can take it (${reasons(homeless.why)})`
   // the engine says nothing of global units
   return `has not run: ${allWithoutPlace(view, [unit]).length > 0 ? noPlaceWords(view, unit) : 'no machine was to run it'}`
+}
+
+const TOWARDS_A_START: ReadonlySet<string> = new Set(['claim', 'load', 'start'])
+
+const taskWords = ({ machine, task, why }: EventOf<'unit.task-failed'>, stay: Stay | undefined): string =>
+  stay ? `could not be started on ${machine} (${why})` : `has not run: ${machine} could not ${task} it (${why})`
+
+function stopWords(view: View, { unit, at }: EventOf<'unit.down'>, { machine }: Stay): string {
+  const { callTimeoutMs, fleet } = view.tuning
+  const by = whoMayOrder(view, { unit, machine }, at - callTimeoutMs - (fleet?.stopTimeoutMs ?? 0), at)
+  return by === undefined ? 'as with a unit that it is bound to' : `where ${by.name} names it to systemctl`
 }
 
 /** A machine says of both that they are silent: of a container whose image is still pulled, and of one that runs and does not listen. */

@@ -1,0 +1,47 @@
+// Of all that happened to a unit, the verdict names what kept it from running, and not what merely came last or was mended.
+
+import { expect, test } from '@jest/globals'
+import { APP, brought, order, said, start } from './units-said-fixture.ts'
+
+const ENDS = start('web.service', 'ExecStart=/usr/bin/sleep 20', 'Restart=always')
+const WEB = start('web.service', APP)
+
+test('a unit that ends by itself again and again is told so, though an operator has stopped it in the end', () => {
+  expect(said([ENDS, order('stop-unit', 'web.service', 110_000)])).toBe(
+    'web.service ended by itself on app-1: exited with 0',
+  )
+})
+
+/** The machine's writes are turned away for a while. The orders go through another one. */
+const refused = (at: number) => ({
+  when: { at },
+  do: 'lose-answer',
+  machine: 'app-1',
+  calls: 'writes',
+  applied: false,
+  refused: true,
+  forMs: 3_000,
+})
+const ENDS_THERE = { ...ENDS, machine: 'app-2', file: `${ENDS.file}[X-Fleet]\nMachineID=app-1\n` }
+const through = (does: string, at: number) => ({ ...order(does, 'web.service', at), machine: 'app-2' })
+
+test.each<[string, readonly object[]]>([
+  ['claim', [refused(30_000), { ...ENDS_THERE, when: { at: 30_100 } }, { when: { at: 150_000 }, do: 'wait' }]],
+  ['unclaim', [ENDS_THERE, refused(110_000), through('stop-unit', 110_100)]],
+])('a failed try to %s it, which the next one made good, is not the reason', (_, steps) => {
+  expect(said(steps, 2)).toBe('web.service ended by itself on app-1: exited with 0')
+})
+
+test('the unit whose systemctl has stopped it is named', () => {
+  const job = start('job.service', 'Type=oneshot', 'ExecStart=/usr/bin/systemctl stop web')
+  expect(said([WEB, { ...job, when: { at: 120_000 } }])).toBe(
+    'web.service had run, and is down in the end: it was stopped on app-1, where job.service names it to systemctl, and not started again',
+  )
+})
+
+test('and not one that was at rest then', () => {
+  const job = brought('load-unit', 'job.service', ['[Service]', 'ExecStart=/usr/bin/systemctl stop web'])
+  const db = start('db.service', 'ExecStart=/usr/bin/sleep 120')
+  const bound = start('web.service', APP, '[Unit]', 'BindsTo=db.service')
+  expect(said([job, db, bound, { when: { at: 150_000 }, do: 'wait' }])).toMatch(/as with a unit that it is bound to/)
+})
