@@ -33,6 +33,7 @@ export function* perform(
     if (parts.session.lease !== lease) return
     if (task.kind === 'reload-unit-files') {
       if (!memory.filesChanged) continue // a unit that is being unloaded keeps its file until it has stopped
+      yield* tellFence(parts, memory, rules) // systemd may start a unit for another one as soon as it has read its file
       memory.filesChanged = false
       yield* parts.manager.reload()
     } else if (memory.attempts.may(keyOf(task), yield* now())) {
