@@ -1,19 +1,23 @@
 // People's units on a small cluster, and what a run says of them.
 
-import { runTrialNow } from '../src/harness/trial.ts'
+import { runTrialNow, type Tried } from '../src/harness/trial.ts'
 import { reference } from '../src/machine/reference.ts'
 import { parseSchedule } from '../src/schedule/codec.ts'
 import { simWorld } from '../src/worlds/sim/sim-world.ts'
 
-/** `holds`, or why the run is undecided. */
-export function said(steps: readonly object[], machines = 1, image?: string): string {
+export function tried(steps: readonly object[], machines = 1, image?: string): Tried {
   const groups = { etcd: { machines: 1, channel: false }, app: { machines, channel: false, units: {} } }
   const written = parseSchedule(JSON.stringify({ seatrial: 'cluster', version: 1, groups, steps }))
   const schedule = {
     ...written,
     topology: { machines: written.topology.machines.map((spec) => ({ ...spec, ...(image && { image }) })) },
   }
-  const { verdict, invariants } = runTrialNow(simWorld, schedule, reference).judgement
+  return runTrialNow(simWorld, schedule, reference)
+}
+
+/** `holds`, or why the run is undecided. */
+export function said(steps: readonly object[], machines = 1, image?: string): string {
+  const { verdict, invariants } = tried(steps, machines, image).judgement
   const steady = invariants.find(({ id }) => id === 'steady-state')?.verdict
   return steady?.kind === 'undecided' ? steady.why : verdict
 }

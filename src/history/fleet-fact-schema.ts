@@ -76,5 +76,6 @@ export const FLEET_FACTS = [
     program: z.string(),
     isGuard: z.literal(true).optional(),
     isAccount: z.literal(true).optional(),
+    isStop: z.literal(true).optional(),
   }),
 ] as const

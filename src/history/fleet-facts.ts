@@ -146,6 +146,8 @@ export type ServiceFact =
       readonly isGuard?: true | undefined
       /** It is a setting such as `User=shop`, and the machine is taken to have that account. */
       readonly isAccount?: true | undefined
+      /** It is an `ExecStop=`, and is taken to end the main process. */
+      readonly isStop?: true | undefined
     }
 
 interface OfContainer {

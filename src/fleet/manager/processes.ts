@@ -32,6 +32,8 @@ export interface Command {
   readonly accounts?: readonly string[] | undefined
   /** By which its unit is stopped: an app of which nothing is known ends on it. */
   readonly stopSignal?: Signal | undefined
+  /** The last `ExecStop=` of a unit with `KillMode=none`: what that leaves running, nothing ends. */
+  readonly isLastResort?: boolean | undefined
 }
 
 /** What the host knows a process by; never used twice on one machine's boot. */

@@ -8,29 +8,17 @@ import type { Port, Reply } from '../../runtime/host.ts'
 import { fail, ok } from '../../runtime/operation.ts'
 import { RandomStream } from '../../runtime/random.ts'
 import { namesAStart } from '../before-a-start.ts'
-import { type ContainerObserver, Engine } from './engine/engine.ts'
+import { Engine } from './engine/engine.ts'
 import { Images } from './engine/images.ts'
 import type { Clock } from './power-timers.ts'
+import type { ProcessObserver } from './process-observer.ts'
 import type { AppSpecs } from '../../machine/app-spec.ts'
+import { mayEndUnseen, missesUnseenContainer, taken } from './programs/guesses.ts'
+import { FileLocks } from './programs/locked-run.ts'
 import { MachinePlace } from './programs/machine-place.ts'
 import { Ports } from './programs/ports.ts'
 import { programsOf } from './programs/programs.ts'
 import { codeOf, exited, type Running } from './programs/running.ts'
-
-/** What the world is told of units' main processes. */
-export interface ProcessObserver extends ContainerObserver {
-  up(process: ProcessId, command: Command): void
-  /** @param asked its manager had sent it the signal of a stop */
-  down(process: ProcessId, command: Command, exit: Exit, asked: boolean): void
-  /** Whether it answers has changed, while it runs. */
-  answers?(process: ProcessId, command: Command, how: Answering): void
-  /** Nothing is known of a program or an image of the unit: it is taken for an app that runs. */
-  assumed?(unit: UnitName, program: string): void
-  /** A command before or after its start would have failed, by a guess: it is taken to end well. */
-  letPass?(unit: UnitName, command: string): void
-  /** A simulated machine has no users or groups: it is taken to have this one. */
-  hasAccount?(unit: UnitName, account: string): void
-}
 
 /** What processes find around them. */
 export interface Surroundings {
@@ -46,14 +34,16 @@ interface Process {
   readonly id: ProcessId
   readonly command: Command
   readonly program: Running
-  /** `notifies`: a program that it has run may well speak to systemd. */
-  readonly heard: { readonly notifies: boolean }
+  /** Whether a program that it has run was such a one: see Order. */
+  readonly heard: { readonly notifies: boolean; readonly actsUnseen: boolean }
   waiting: readonly Reply[]
   answers: Answering
   /** Requests that wait until it begins or stops to answer. */
   asking: readonly Reply[]
   /** Its manager has sent it the signal of a stop, or has begun its unit's ExecStop=. */
   asked?: true
+  /** The command of its unit's stop that may have ended it unseen. */
+  stoppedBy?: string
   /** Undefined while it is alive. */
   exit?: Exit
 }
@@ -73,6 +63,7 @@ export class SimProcesses {
   readonly #around: Surroundings
   readonly #processes = new Map<ProcessId, Process>()
   readonly #ports = new Ports()
+  readonly #locks = new FileLocks()
   readonly #launch: ReturnType<typeof programsOf>
   /** Created by the first command that needs it. What it keeps survives power cuts. */
   #engine: Engine | undefined
@@ -94,6 +85,7 @@ export class SimProcesses {
     this.#launch = programsOf({
       clock,
       ports: this.#ports,
+      locks: this.#locks,
       specs: around.apps ?? {},
       engine: () => (this.#engine ??= this.#newEngine()),
       systemd: {
@@ -143,6 +135,7 @@ export class SimProcesses {
   stop(): void {
     this.#processes.clear()
     this.#ports.clear()
+    this.#locks.clear()
     this.#engine?.powerOff()
   }
 
@@ -159,8 +152,7 @@ export class SimProcesses {
   #start(command: Command, reply: Reply): void {
     const { argv, environment, hasOtherVariables, oneshot, role, startsBy, stopSignal, unit } = command
     for (const account of command.accounts ?? []) this.#observer.hasAccount?.(unit, account)
-    const heard = { notifies: false }
-    const notifies = (): void => void (heard.notifies = true)
+    const heard = { notifies: false, actsUnseen: false }
     const [path = ''] = argv
     const isDaemon = role === 'main' && oneshot !== true
     const program = isPath(path)
@@ -169,7 +161,8 @@ export class SimProcesses {
             argv,
             environment,
             hasOtherVariables,
-            notifies,
+            notifies: () => void (heard.notifies = true),
+            actsUnseen: () => void (heard.actsUnseen = true),
             unit,
             startsBy,
             stopSignal,
@@ -231,14 +224,29 @@ export class SimProcesses {
   }
 
   #ended(process: Process, end: Exit): void {
-    const exit = end.isGuess ? taken(end, process.command) : end
     const { argv, role, unit } = process.command
-    if (codeOf(exit) !== codeOf(end) && !role.startsWith('stop')) this.#observer.letPass?.(unit, argv.join(' '))
+    let exit = end.isGuess ? taken(end, process.command) : end
+    if (role.startsWith('stop')) exit = this.#stopEnded(process, exit)
+    else if (codeOf(exit) !== codeOf(end)) this.#observer.letPass?.(unit, argv.join(' '))
     process.exit = exit
     if (role === 'main') this.#observer.down(process.id, process.command, exit, process.asked === true)
     for (const reply of process.waiting) reply.answer(exit)
     process.waiting = []
     this.#answers(process, null)
+  }
+
+  /** See guesses.ts. */
+  #stopEnded(stop: Process, exit: Exit): Exit {
+    const { argv, isLastResort, stopSignal = 'TERM', unit } = stop.command
+    const main = [...this.#processes.values()].findLast(
+      ({ command }) => command.unit === unit && command.role === 'main',
+    )
+    if (main === undefined) return exit
+    if (mayEndUnseen(stop, main)) main.stoppedBy ??= argv.join(' ')
+    if (isLastResort && main.stoppedBy !== undefined && this.#signalSoon(main.id, stopSignal)) {
+      this.#observer.takenToStop?.(unit, main.stoppedBy)
+    }
+    return missesUnseenContainer(main, exit) ? exited(0) : exit
   }
 
   #answers(process: Process, how: Answering): void {
@@ -270,17 +278,6 @@ export class SimProcesses {
     if (!process) throw new Error(`no process ${id} was started`)
     return process
   }
-}
-
-/**
- * A command that guards a start lets it go on: as with `ConditionPathExists=`, the machine is one for which the unit was written. A main
- * process cannot be made to go on, so its failure says what it rests on.
- */
-function taken(guess: Exit, { role, argv }: Command): Exit {
-  const code = role === 'main' ? codeOf(guess) : 0
-  return code === 0
-    ? exited(0)
-    : exited(code, `${argv.join(' ')} exited with ${code}, by a guess at what only the real machine can tell`)
 }
 
 const isSame = (a: Answering, b: Answering | undefined): boolean => JSON.stringify(a) === JSON.stringify(b)

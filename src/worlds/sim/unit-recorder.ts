@@ -2,7 +2,7 @@
 
 import type { Answering, Exit } from '../../fleet/manager/processes.ts'
 import type { MachineId, ServiceFact, UnitFact } from '../../history/event.ts'
-import type { ProcessObserver } from './processes.ts'
+import type { ProcessObserver } from './process-observer.ts'
 
 /** @param assumed what was recorded as assumed already, on any machine: it is recorded once */
 export function unitRecorder(
@@ -15,7 +15,7 @@ export function unitRecorder(
   const assume = (
     unit: string,
     program: string,
-    more?: { readonly isGuard: true } | { readonly isAccount: true },
+    more?: { readonly isGuard: true } | { readonly isAccount: true } | { readonly isStop: true },
   ): void => {
     const what = `${unit} ${program}`
     if (assumed.has(what)) return
@@ -45,6 +45,7 @@ export function unitRecorder(
       world.record({ kind: 'unit.detached-ended', machine, unit, container, code }),
     assumed: (unit, program) => assume(unit, program),
     letPass: (unit, command) => assume(unit, command, { isGuard: true }),
+    takenToStop: (unit, command) => assume(unit, command, { isStop: true }),
     hasAccount: (unit, account) => assume(unit, account, { isAccount: true }),
   }
 }

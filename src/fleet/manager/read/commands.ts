@@ -15,7 +15,7 @@ const BEFORE_A_COMMAND = /^(?:if|then|else|elif|do|while|until|[!{]|\w+=.*)$/s
 export const SHELLS: ReadonlySet<string> = new Set(['sh', 'bash', 'dash', 'ash', 'zsh'])
 
 /** They run a command too, but only if, when or where they see fit. Their flags are too many to know. */
-const LAUNCHER = /^(?:flock|chroot|nsenter|systemd-(?:run|inhibit)|chrt|taskset|stdbuf|su|runuser|xargs|busybox)$/
+const LAUNCHER = /^(?:flock|chroot|nsenter|systemd-(?:run|inhibit)|su|runuser|xargs|busybox)$/
 const OF_INTEREST: ReadonlySet<string> = new Set(['systemctl', 'reboot', 'poweroff', 'halt', 'shutdown', ...SHELLS])
 
 /** A word with what is quoted in it, or an operator. */
@@ -62,9 +62,9 @@ function run(words: Command): readonly Command[] {
   if (first === undefined) return []
   if (BEFORE_A_COMMAND.test(first)) return run(args)
   const program = programName(first)
+  if (LAUNCHER.test(program)) return [[program], ...launchedBy(args)]
   const wrapped = wrappingOf(program, words)
   if (wrapped) return run(wrapped.argv)
-  if (LAUNCHER.test(program)) return [[program], ...launchedBy(args)]
   const flag = SHELLS.has(program) ? args.findIndex((word) => /^-[a-z]*c[a-z]*$/.test(word)) : -1
   return flag < 0 ? [[program, ...args]] : commandsOfScript(args[flag + 1] ?? '')
 }

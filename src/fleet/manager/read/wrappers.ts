@@ -14,6 +14,11 @@ const WRAPPERS: Readonly<Record<string, { readonly valued: RegExp; readonly befo
   exec: { valued: /^-a$/, before: 0 },
   time: { valued: /^-[fo]$/, before: 0 },
   'systemd-cat': { valued: /^-[tp]$/, before: 0 },
+  'systemd-inhibit': { valued: /^--(what|who|why|mode)$/, before: 0 },
+  stdbuf: { valued: /^(-[ioe]|--input|--output|--error)$/, before: 0 },
+  taskset: { valued: /^$/, before: 1 },
+  chrt: { valued: /^-[TPD]$/, before: 1 },
+  flock: { valued: /^(-[a-z]*[wE]|--timeout|--wait|--conflict-exit-code)$/, before: 1 },
 }
 
 /** A variable that is a word of its own. Among options it stands for more of them, or for none: `docker run $OPTS web`. */

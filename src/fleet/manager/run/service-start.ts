@@ -200,6 +200,7 @@ export class ServiceStart {
       ...{ unit: around.name, hash, role, argv, environment, hasOtherVariables },
       accounts: service.accounts,
       stopSignal: service.killSignal,
+      isLastResort: role === 'stop' && service.killMode === 'none' && isLastOf(service.commands.stop, command),
       oneshot: service.type === 'oneshot',
       startsBy: isDaemon ? STARTS_BY[service.type] : undefined,
     }
@@ -271,3 +272,7 @@ const isSuccess = (exit: Exit): boolean => exit.kind === 'exited' && exit.code =
 const wordsFor = ({ argv }: CommandLine, exit: Exit): string =>
   exit.says ??
   `${argv.join(' ')} ${exit.kind === 'exited' ? `exited with ${exit.code}` : `was killed by SIG${exit.signal}`}`
+
+/** By its words: a reload may have read the file anew since the stop began. */
+const isLastOf = (all: readonly CommandLine[], { argv }: CommandLine): boolean =>
+  all.at(-1)?.argv.join(' ') === argv.join(' ')

@@ -38,6 +38,17 @@ const SCRIPTS: readonly (readonly [script: string, code: number | string])[] = [
   ['for i in $(seq 1 1000); do if [ a = b ] || [ a = a ]; then A=$i; fi; done; [ $A = 1000 ]', 0],
   ["timeout 0.2 sh -c 'until false; do sleep 0.1; done'", 124],
   ['timeout 60 false', 1],
+  ["stdbuf -oL -e 0 taskset -c 0-999 chrt -b 0 sh -c 'exit 3'", 3],
+  // who holds the lock on a file
+  ["flock /run/a -c 'exit 3' || flock -n /run/a sh -c 'exit 4'", 4],
+  ['flock /run/a flock -xn /run/a true', 1],
+  ['flock /run/a flock --nonblock -E 5 /run/a true', 5],
+  ['flock /run/a flock -w 0.2 --conflict-exit-code=6 /run/a true', 6],
+  ['flock /run/a flock -n /run/b true', 0],
+  ['flock -s /run/a flock -sn /run/a true', 0],
+  ['flock --shared /run/a flock -n /run/a true', 1],
+  ['flock /run/a timeout 0.2 flock /run/a true', 124],
+  ["flock /run/a sleep 1 & while flock -n /run/a true; do sleep 0.05; done; flock /run/a -c 'exit 7'", 7],
   // with -e a failure ends it, unless the script looks at it
   ['set -e; false; exit 3', 1],
   ["sh -ec 'true && false; exit 3'", 1],

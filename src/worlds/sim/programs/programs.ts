@@ -20,6 +20,7 @@ import { type App, AppRun } from './app-run.ts'
 import { appOf } from './apps.ts'
 import { isIdle } from './idle.ts'
 import { killRun } from './kill.ts'
+import { type FileLocks, locked } from './locked-run.ts'
 import type { Ports } from './ports.ts'
 import { atOnce, codeOf, exited, type Order, type Place, type Running, type Watcher } from './running.ts'
 import { type Systemd, systemctlRun } from './systemctl-run.ts'
@@ -30,6 +31,7 @@ import { unwrapped } from './wrappers.ts'
 export interface ProgramParts {
   readonly clock: Clock
   readonly ports: Ports
+  readonly locks: FileLocks
   readonly specs: AppSpecs
   readonly engine: () => Engine
   readonly systemd: Systemd
@@ -55,8 +57,10 @@ export function programsOf(parts: ProgramParts): Launch {
     if (image === undefined && (name === '' || ownSpec(specs, program)?.missing)) return undefined
     const inner = unwrapped(name, order)
     if (inner) {
-      const { limit, ...wrapped } = inner
+      const { limit, lock, ...wrapped } = inner
       const start = (told: Watcher): Running | undefined => launch({ ...order, ...wrapped }, place, told)
+      // a container has files of its own
+      if (lock && image === undefined) return locked(lock, parts, watcher, start)
       return limit ? timed(limit, clock, watcher, start) : start(watcher)
     }
     if (name === 'docker') {
@@ -91,9 +95,12 @@ const NO_SCRIPT = exited(2, 'the shell has -c and no script')
 /** Commands of `docker` that are unknown programs here: a plugin, whose file nobody reads, and those that follow for ever. */
 const APART_FROM_ENGINE: ReadonlySet<string> = new Set(['compose', 'events', 'stats'])
 
+/** Known by their names, but not which containers or processes they mean. */
+const STARTS_OR_ENDS = /^(?:docker[ -]compose|p?kill|killall)$/
+
 /** What a program does that starts no other one. Undefined: the machine does not have it. */
 function appFor(order: Order, name: string, { assumed, specs }: ProgramParts): App | undefined {
-  const { argv, image, isDaemon, isJob, notifies, unit } = order
+  const { actsUnseen, argv, image, isDaemon, isJob, notifies, unit } = order
   const [program = '', ...args] = argv
   if (name === 'sleep' && args.some(isUnknown)) return isDaemon ? FOR_EVER : PAUSE
   const behaviour = behaviourOf(argv.filter((word) => !isVariable(word)))
@@ -106,6 +113,7 @@ function appFor(order: Order, name: string, { assumed, specs }: ProgramParts): A
   const idles = isIdle(name, args)
   const isKnown = idles || name.startsWith('docker')
   if (image === undefined && (name === 'systemd-notify' || !isKnown)) notifies?.()
+  if (image === undefined && (!isKnown || STARTS_OR_ENDS.test(name))) actsUnseen?.()
   if (!(isDaemon || isJob) || (idles && !ownSpec(specs, program))) return MAY_END
   const spec = specOf(specs, unit, image === undefined ? [program] : namesOfImage(image))
   if (!isDaemon) return spec?.ends ? { ...ENDS, ends: spec.ends } : MAY_END

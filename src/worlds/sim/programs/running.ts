@@ -34,6 +34,8 @@ export interface Order {
   readonly hasOtherVariables?: boolean | undefined
   /** Called for a program that may well speak to systemd. Absent: it runs in a container, and cannot. */
   readonly notifies?: () => void
+  /** Called for a program on the machine that may start or end any container or process, which the simulation does not see. */
+  readonly actsUnseen?: () => void
   readonly unit: UnitName
   /** Its unit expects it to run until it is stopped; false: to do its work and end. An unknown program does what is expected. */
   readonly isDaemon: boolean
