@@ -13,12 +13,12 @@ import { Images } from './engine/images.ts'
 import type { Clock } from './power-timers.ts'
 import type { ProcessObserver } from './process-observer.ts'
 import type { AppSpecs } from '../../machine/app-spec.ts'
-import { mayEndUnseen, missesUnseenContainer, taken } from './programs/guesses.ts'
+import { mayEndUnseen, taken, withUnseenContainer } from './programs/guesses.ts'
 import { FileLocks } from './programs/locked-run.ts'
 import { MachinePlace } from './programs/machine-place.ts'
 import { Ports } from './programs/ports.ts'
 import { programsOf } from './programs/programs.ts'
-import { codeOf, exited, type Running } from './programs/running.ts'
+import { codeOf, type Running } from './programs/running.ts'
 
 /** What processes find around them. */
 export interface Surroundings {
@@ -187,8 +187,7 @@ export class SimProcesses {
     }
     this.#processes.set(process.id, process)
     if (role === 'main') this.#observer.up(process.id, command)
-    if (role === 'stop')
-      for (const other of this.#processes.values()) if (other.command.unit === unit) other.asked = true
+    if (role === 'stop') for (const other of this.#allOf(unit)) other.asked = true
     program.begin() // whoever hears of the start may ask at once whether it answers
     reply.answer(ok(process.id))
   }
@@ -207,8 +206,7 @@ export class SimProcesses {
   }
 
   #kill(unit: UnitName, signal: string): void {
-    const alive = [...this.#processes.values()].filter(({ command, exit }) => command.unit === unit && !exit)
-    for (const { program } of alive) program.signal(signal)
+    for (const { program } of this.#allOf(unit).filter(({ exit }) => !exit)) program.signal(signal)
   }
 
   #signalSoon(id: ProcessId, signal: string): boolean {
@@ -225,9 +223,11 @@ export class SimProcesses {
 
   #ended(process: Process, end: Exit): void {
     const { argv, role, unit } = process.command
-    let exit = end.isGuess ? taken(end, process.command) : end
-    if (role.startsWith('stop')) exit = this.#stopEnded(process, exit)
-    else if (codeOf(exit) !== codeOf(end)) this.#observer.letPass?.(unit, argv.join(' '))
+    const exit = end.isGuess
+      ? taken(end, process.command)
+      : withUnseenContainer(process.command, end, () => this.#allOf(unit))
+    if (role === 'stop') this.#stopEnded(process)
+    else if (role !== 'stop-post' && codeOf(exit) !== codeOf(end)) this.#observer.letPass?.(unit, argv.join(' '))
     process.exit = exit
     if (role === 'main') this.#observer.down(process.id, process.command, exit, process.asked === true)
     for (const reply of process.waiting) reply.answer(exit)
@@ -236,17 +236,17 @@ export class SimProcesses {
   }
 
   /** See guesses.ts. */
-  #stopEnded(stop: Process, exit: Exit): Exit {
+  #stopEnded(stop: Process): void {
     const { argv, isLastResort, stopSignal = 'TERM', unit } = stop.command
-    const main = [...this.#processes.values()].findLast(
-      ({ command }) => command.unit === unit && command.role === 'main',
-    )
-    if (main === undefined) return exit
-    if (mayEndUnseen(stop, main)) main.stoppedBy ??= argv.join(' ')
-    if (isLastResort && main.stoppedBy !== undefined && this.#signalSoon(main.id, stopSignal)) {
+    const main = this.#allOf(unit).findLast(({ command }) => command.role === 'main')
+    if (main && mayEndUnseen(stop, main)) main.stoppedBy ??= argv.join(' ')
+    if (isLastResort && main?.stoppedBy !== undefined && this.#signalSoon(main.id, stopSignal)) {
       this.#observer.takenToStop?.(unit, main.stoppedBy)
     }
-    return missesUnseenContainer(main, exit) ? exited(0) : exit
+  }
+
+  #allOf(unit: UnitName): readonly Process[] {
+    return [...this.#processes.values()].filter(({ command }) => command.unit === unit)
   }
 
   #answers(process: Process, how: Answering): void {

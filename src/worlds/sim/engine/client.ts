@@ -56,8 +56,10 @@ export class DockerClient implements Running {
 
   find(name: string): Container | undefined {
     const container = this.engine.find(nameIn(this.order.unit, name))
-    if (!container && isPrinted(name)) this.guess()
-    return container
+    if (container || !isPrinted(name)) return container
+    this.guess()
+    this.order.actsUnseen?.()
+    return undefined
   }
 
   begin(): void {

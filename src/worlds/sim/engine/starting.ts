@@ -76,6 +76,7 @@ export function exec(client: DockerClient, args: readonly string[]): void {
     answers: () => {},
     ended: (exit) => {
       if (exit.isGuess) client.guess()
+      if (exit.isGuess && client.order.isMain !== true) client.order.actsUnseen?.() // as `nginx -s quit` does
       client.end(codeOf(exit), exit.says)
     },
   }

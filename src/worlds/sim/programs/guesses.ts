@@ -24,9 +24,19 @@ interface Part {
   readonly heard: { readonly actsUnseen: boolean }
 }
 
-/** Whether it looked in vain for a container that the main process may well have made. */
-export const missesUnseenContainer = (main: Part, { says = '' }: Exit): boolean =>
-  main.heard.actsUnseen && says.includes('No such container')
+/**
+ * How a command comes out that has looked in vain for a container which such a program may have made. A stop goes on. A start cannot,
+ * and says why it may on the real machine.
+ * @param others the processes that its unit has had in this boot
+ */
+export function withUnseenContainer({ role }: Command, exit: Exit, others: () => readonly Part[]): Exit {
+  if (exit.says?.includes('No such container') !== true) return exit
+  const maker = others().findLast(({ command, heard }) => heard.actsUnseen && !command.role.startsWith('stop'))
+  if (maker === undefined) return exit
+  if (role.startsWith('stop')) return exited(0)
+  const hint = `if ${maker.command.argv.join(' ')} makes it, only containers can show that`
+  return { ...exit, says: `${exit.says} (${hint})` }
+}
 
 /** Whether a command of a stop may have ended the main process in a way that is not simulated. */
 export const mayEndUnseen = (stop: Part, main: Part): boolean =>

@@ -96,7 +96,7 @@ const NO_SCRIPT = exited(2, 'the shell has -c and no script')
 const APART_FROM_ENGINE: ReadonlySet<string> = new Set(['compose', 'events', 'stats'])
 
 /** Known by their names, but not which containers or processes they mean. */
-const STARTS_OR_ENDS = /^(?:docker[ -]compose|p?kill|killall)$/
+const STARTS_OR_ENDS = /^(?:docker[ -]compose|p?kill|killall|xargs)$/
 
 /** What a program does that starts no other one. Undefined: the machine does not have it. */
 function appFor(order: Order, name: string, { assumed, specs }: ProgramParts): App | undefined {

@@ -152,8 +152,10 @@ export class Shell implements Commands {
       }
       case 'wait':
         return this.scope.jobs.wait(args, (exit) => ended({ exit }))
-      case 'kill':
-        return args.some(isOfUnit) ? this.#process.launch(what, ended) : ended({ exit: this.#kill(args) })
+      case 'kill': {
+        const meansOthers = args.some(isOfUnit) || (args.some(isUnknown) && this.scope.jobs.running.length === 0)
+        return meansOthers ? this.#process.launch(what, ended) : ended({ exit: this.#kill(args) })
+      }
       default:
         return this.#process.launch(what, ended)
     }
