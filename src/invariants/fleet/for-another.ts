@@ -9,7 +9,7 @@ import { timelinesBy } from '../history/timelines.ts'
 import type { View } from '../history/view.ts'
 import { isAmong, ledByOthers, orderedBy, shutsOut, stopsWhenUnneeded } from '../rules/ties.ts'
 import { tiesOf } from '../../fleet/manager/read/ties.ts'
-import { type OfUnit, placeOf, statesAt, statesOn, upsOn } from './by-subject.ts'
+import { offOf, type OfUnit, placeOf, statesAt, statesOn, upsOn } from './by-subject.ts'
 import { everyUnitOf, heardSince, unitOf, versionsDuring } from './registry-history.ts'
 import { isAtRest } from './shown-units.ts'
 import type { Stop } from './stops.ts'
@@ -22,6 +22,7 @@ export function isStoppedForAnother(view: View, { unit: name, machine, hash, at 
   const unit = unitOf(view, name, hash)
   if (unit === undefined) return false
   if (stopsWhenUnneeded(unit)) return true
+  if (tiesOf(unit).bound.some((other) => isDown(view, { unit: other, machine }, at))) return true
   const lagMs = view.tuning.callTimeoutMs
   const since = waitedSince(view, machine, name, at)
   if (isLed(view, name) && whoMayOrder(view, { unit: name, machine }, since - lagMs, at + lagMs)) return true
@@ -35,6 +36,12 @@ export function isStoppedForAnother(view: View, { unit: name, machine, hash, at 
   }
   const silent = new Set([...followed, ...rivals])
   return silent.size > 0 && wasCalledOff(view, silent, since, at)
+}
+
+/** At rest, or not there at all. systemd starts a wanted unit though what it is bound to is missing, and then stops it. */
+function isDown(view: View, place: OfUnit, at: number): boolean {
+  const state = statesOn(view, placeOf(place)).lastUntil(at)
+  return state === undefined || isAtRest(state) || offOf(view, place.machine).hasBetween(state.at, at)
 }
 
 /** A unit that names this one to `systemctl`, and was at work on its machine. A short run may show only by its process. */

@@ -99,8 +99,14 @@ const has = ({ options }: Unit, settings: RegExp): boolean => options.some(({ na
 const hasCommands = ({ options }: Unit): boolean =>
   options.some(({ name, value }) => /^ExecStart(?:Pre|Post)$/.test(name) || (name === 'Type' && value !== 'simple'))
 
-/** Infinity: it is not starting. */
+/** Also through starts that failed, and that systemd has begun anew. Infinity: it is not starting. */
 function startingSince(view: View, state: State): number {
-  const all = [...statesOn(view, placeOf(state)).between(-Infinity, Infinity)]
-  return all[all.findLastIndex((each) => !isStarting(each)) + 1]?.at ?? Infinity
+  let since = Infinity
+  let hasFailed = false
+  for (const each of [...statesOn(view, placeOf(state)).between(-Infinity, Infinity)].toReversed()) {
+    if (each.sub === 'auto-restart') hasFailed = true
+    else if (isStarting(each)) [since, hasFailed] = [each.at, false]
+    else if (!hasFailed || each.active !== 'deactivating') break
+  }
+  return since
 }

@@ -1,3 +1,4 @@
+import { tiesOf } from '../../fleet/manager/read/ties.ts'
 import { owed } from '../../fleet/placement/owed.ts'
 import type { Snapshot } from '../../fleet/snapshot.ts'
 import { nameInfo } from '../../fleet/unit-file/names.ts'
@@ -8,6 +9,7 @@ import { clock } from '../history/clock.ts'
 import { needsLock, underWay } from '../locks/overlap.ts'
 import { memoised } from '../history/memo.ts'
 import { hasItsMetadata } from '../rules/units.ts'
+import { placeOf, statesOn } from './by-subject.ts'
 import { copiesOf, endOf } from './copies.ts'
 import { fleetIdOf, registryAsOf, registryDuring, registryOf, unitOf } from './registry-history.ts'
 import { type Serving, servingOf } from './serving.ts'
@@ -48,7 +50,7 @@ export const replicasAvailable: Invariant = {
         (other) =>
           outage.from < other.until &&
           counts(view, other.reboot, outage.reboot) &&
-          (other === outage || !isUnplaceable(view, other, outage.from)),
+          (other === outage || !(isUnplaceable(view, other, outage.from) || lostWhatItNeeds(view, other, outage.from))),
       )
       const limit = limitOf(view, together)
       if (together.length <= limit) continue
@@ -134,6 +136,19 @@ function isUnplaceable(view: View, { unit, reboot }: Outage, at: number): boolea
   const lagMs = hadFault(view, startedAt, endedAt) ? Infinity : 2 * view.tuning.callTimeoutMs
   const seen = registryDuring(view, Math.max(startedAt, endedAt - lagMs), endedAt)
   return waits(seen.at(-1)) || seen.some((snapshot) => snapshot.machines.has(id) && waits(snapshot))
+}
+
+/** Whether somebody has taken away a unit that it needs, or made its record unreadable. Other units may be the machine's own. */
+function lostWhatItNeeds(view: View, { unit, reboot }: Outage, at: number): boolean {
+  const jobs = registryAsOf(view, at)?.jobs
+  const file = jobs?.get(unit)?.unit
+  const isLost = (name: string): boolean =>
+    (jobs?.get(name)?.targetState ?? 'inactive') === 'inactive' &&
+    statesOn(view, placeOf({ unit: name, machine: fleetIdOf(view, reboot.machine) ?? reboot.machine })).hasBetween(
+      0,
+      at,
+    )
+  return file !== undefined && tiesOf(file).needs.some(isLost)
 }
 
 /** Whether a fault was in force at any moment between the two. It is over with the last look of its witness. */

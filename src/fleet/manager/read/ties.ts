@@ -10,14 +10,15 @@ import { readAccepts, readTriggered } from './trigger.ts'
 
 /**
  * `starts`: they may be started because of it. `needs`: it is not started without them. `follows`: it is stopped with them.
- * `leads`: they are stopped with it. `rivals`: they are stopped when it starts. `after`: its start waits for theirs. `before`: theirs waits for its own.
+ * `bound`: it is stopped whenever one of them is at rest. `leads`: they are stopped with it. `rivals`: they are stopped when it starts.
+ * `after`: its start waits for theirs. `before`: theirs waits for its own.
  */
-export type Tie = 'starts' | 'needs' | 'follows' | 'leads' | 'rivals' | 'after' | 'before'
+export type Tie = 'starts' | 'needs' | 'follows' | 'bound' | 'leads' | 'rivals' | 'after' | 'before'
 
 /** Source: systemd.unit(5). */
 const MEANS: Readonly<Record<Relation, readonly Tie[]>> = {
   requires: ['starts', 'needs', 'follows'],
-  bindsTo: ['starts', 'needs', 'follows'],
+  bindsTo: ['starts', 'needs', 'follows', 'bound'],
   requisite: ['needs', 'follows'],
   partOf: ['follows'],
   propagatesStopTo: ['leads'],
@@ -45,6 +46,7 @@ export function tiesOf(unit: Written): Readonly<Record<Tie, readonly UnitName[]>
     starts: [],
     needs: [],
     follows: [],
+    bound: [],
     leads: [],
     rivals: [],
     after: [],
