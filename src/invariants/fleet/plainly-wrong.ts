@@ -14,6 +14,7 @@ import type { View } from '../history/view.ts'
 import { canBeTold, isToHavePlace, surelyHasPlaceFor } from './places.ts'
 import { hasItsMetadata, isReplacedBy } from '../rules/units.ts'
 import { heardSince, registryDuring, sharesId, unitOf } from './registry-history.ts'
+import { isStarting } from './shown-units.ts'
 import { isStartedByAny } from './stops.ts'
 import { wantedOn } from './wanted-on.ts'
 
@@ -75,7 +76,7 @@ export function heldBack(view: View, registry: Snapshot, at: number): string | u
       const place = placeOf({ unit, machine })
       const [before, last] = [...statesOn(view, place).between(0, at)].slice(-2)
       if (before?.active !== 'inactive' || last?.active !== 'failed' || sharesId(view, machine)) continue
-      if (targetState === 'loaded' && !wasOnCall(view, last, at)) continue
+      if (targetState === 'loaded' && (!wasOnCall(view, last, at) || waitsItsTurn(view, registry, last, at))) continue
       const since = before.at - view.tuning.callTimeoutMs
       if ([upsOn, failedOn].some((told) => told(view, place).hasBetween(since, at + CLOCK_SLACK_MS))) continue
       if (offOf(view, machine).hasBetween(last.at, at)) continue
@@ -84,6 +85,15 @@ export function heldBack(view: View, registry: Snapshot, at: number): string | u
   }
   return undefined
 }
+
+/** One that has it started is itself still starting. Meanwhile it is shown as it was before. */
+const waitsItsTurn = (view: View, { jobs }: Snapshot, { unit, machine }: EventOf<'unit.state'>, at: number): boolean =>
+  [...jobs.values()].some(
+    ({ name, unit: other }) =>
+      other !== undefined &&
+      tiesOf(other).starts.includes(unit) &&
+      isStarting(statesOn(view, placeOf({ unit: name, machine })).lastUntil(at)),
+  )
 
 /** A unit where it is placed, with the last two states that its machine has shown of that file. */
 interface AtRest {
