@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals'
 import fc from 'fast-check'
-import { unknown } from '../../runtime/operation.ts'
+import { fail, unknown } from '../../runtime/operation.ts'
 import type { StoreRequest } from '../../store/contract.ts'
 import { MONDAY } from '../rollout/decision-fixture.ts'
 import { asking, inWord, UpdateBench } from './fixture.ts'
@@ -139,6 +139,27 @@ describe('the store', () => {
     const once = ['UpdateGranted', 'Error', 'UpdateGranted', 'Undefined']
     expect(bench.instances().map(({ history }) => history.map(({ status }) => status))).toEqual([once, once])
     expect(bench.recorded('rollout.granted')).toBe(4)
+  })
+
+  test('a request that another leader turned away is not stored by the slow one later', () => {
+    const bench = rollout(3)
+    bench.ask('other', '3.0.0')
+    const { kernel, timers } = bench.runner
+    // the write for m0 alone works; that for m1 and m2 hangs, and is refused when m2 takes it over
+    const outcomes = [undefined, unknown('time-out'), fail('no leader')]
+    const delays = [10, 5_000]
+    bench.store.before = () => outcomes.shift()
+    bench.store.deliver = (answering) => timers.callAt(timers.now() + (delays.shift() ?? 0), answering)
+    const told = new Map<string, string>()
+    for (const machine of ['m0', 'm1', 'm2']) {
+      kernel.start(machine, bench.host, bench.server.checkIn(asking(machine)), (ending) => {
+        if (ending.kind === 'returned') told.set(machine, inWord(ending.value))
+      })
+    }
+    timers.advance(timers.now() + 60_000)
+    expect(told.get('m2')).toBe('no leader')
+    expect(bench.instances().map(({ machine }) => machine)).not.toContain('m2')
+    expect(bench.ask('m2')).toBe('2.0.0 of alpha')
   })
 
   test('a server that always loses answers never says update', () => {

@@ -27,6 +27,8 @@ export class UpdateServer {
   readonly #tracks = new Map<string, TrackState>()
   /** What is stored of a request is not stored again: another one may have taken it over from a leader that was only slow. */
   readonly #stored = new WeakMap<CheckInRequest, Decided>()
+  /** Nor does such a leader decide on one that the other has turned away: its machine may have said newer things since. */
+  readonly #turnedAway = new WeakMap<CheckInRequest, Decided>()
 
   /** `startsAt`: the time at which the runner's clock stood at 0, in ms since the epoch. */
   constructor(startsAt: number, rules: ServerRules = SERVER_RULES) {
@@ -39,7 +41,9 @@ export class UpdateServer {
     const { machine, track, architecture } = request
     if (!isName(machine)) return { kind: 'denied', reason: 'error-instanceRegistrationFailed' }
     if (!isName(track)) return { kind: 'denied', reason: 'error-unknownApplicationOrGroup' }
+    this.#turnedAway.delete(request)
     const reply = yield* this.#commitOf(keysOf(architecture), track).submit(request)
+    if (reply.kind === 'unavailable') this.#turnedAway.set(request, { request, reply })
     return reply.kind === 'renamed' ? yield* this.checkIn({ ...request, track: reply.track }) : reply
   }
 
@@ -79,7 +83,9 @@ export class UpdateServer {
       this.#tracks.delete(name)
       const batch = new Batch(state, at, this.#rules)
       const before = requests.map((request) => this.#stored.get(request) ?? storedBefore(state, request, lost))
-      const decided = requests.map((request, index) => before[index] ?? batch.decide(request))
+      const decided = requests.map(
+        (request, index) => before[index] ?? this.#turnedAway.get(request) ?? batch.decide(request),
+      )
       const outcome: Outcome<TxnAnswer> = yield* txn({
         compares: isCurrent(track, state),
         then: batch.writes,
@@ -96,7 +102,7 @@ export class UpdateServer {
         const { revision } = outcome.value
         this.#tracks.set(name, batch.stored(revision))
         for (const [index, each] of decided.entries()) {
-          if (this.#stored.has(each.request)) continue
+          if (this.#stored.has(each.request) || each === this.#turnedAway.get(each.request)) continue
           this.#stored.set(each.request, each)
           yield* this.#tell(each, before[index] === undefined ? revision : state.rolloutRevision)
         }
