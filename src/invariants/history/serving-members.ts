@@ -19,9 +19,12 @@ export function servedFrom(view: View, { machine, source, at }: EventOf<'boot.go
   const began = boots(view).get(source)
   const served = servedBy(view).get(machine)
   if (began === undefined || served === undefined) return undefined
-  const { goodAfterMs, callTimeoutMs } = view.tuning
+  const { goodAfterMs, callTimeoutMs, electionMs } = view.tuning
   const since = Math.max(began.at, Math.min(began.at + goodAfterMs, at - callTimeoutMs))
-  const first = served.firstAfter(since)
+  // a leader whose peers have become too slow for a vote counts as none, yet answers until it steps down
+  const hasLed =
+    eventsOf(view, 'store.leader').findLast((told) => told.at <= at && told.leader !== null)?.leader === machine
+  const first = served.firstAfter(hasLed ? Math.max(began.at, since - electionMs) : since)
   return first === undefined ? Infinity : Math.max(since, first.from)
 }
 
