@@ -9,10 +9,11 @@ import { clock } from '../history/clock.ts'
 import { eventsOf } from '../history/kinds.ts'
 import { type Settling, toleratedMs } from '../history/settling.ts'
 import type { View } from '../history/view.ts'
-import { circleOf } from '../rules/ties.ts'
-import { failedOn, lastStates, offOf, placeOf, statesOn } from './by-subject.ts'
+import { circleOf, withItsNeeds } from '../rules/ties.ts'
+import { failedOn, lastStates, offOf, placeByFleetId, placeOf, statesOn } from './by-subject.ts'
+import { isOwnEnd } from './copies.ts'
 import { registryOf, unitOf } from './registry-history.ts'
-import { isStarting, isStartingOrStopping } from './shown-units.ts'
+import { isAtRest, isStarting, isStartingOrStopping } from './shown-units.ts'
 
 type State = EventOf<'unit.state'>
 
@@ -31,7 +32,7 @@ export function busyWithItself(view: View, settling: Settling, only?: string): s
       inACircle(view, state, file, settling)
     if (how !== undefined) return `${unit} ${how}`
   }
-  return only === undefined ? keepsRebooting(view, settling) : undefined
+  return only === undefined ? (keepsRebooting(view, settling) ?? calledOff(view, settling)) : undefined
 }
 
 /** More than once while the cluster was to settle, and so late that what is wrong at the end may come of it. */
@@ -40,6 +41,24 @@ function keepsRebooting(view: View, { settle, judged }: Settling): string | unde
   const last = ordered.at(-1)
   if (last === undefined || ordered.length < 2 || last.at < judged.at - toleratedMs(view)) return undefined
   return `${last.orderedBy ?? 'a unit'} reboots machines until the run ends`
+}
+
+/** A unit whose start does not get through: each time that fleet asks for it, one that it needs ends before that. */
+function calledOff(view: View, { settle, judged }: Settling): string | undefined {
+  const jobs = registryOf(view).at(-1)?.snapshot.jobs
+  const ends = eventsOf(view, 'unit.down').filter((down) => down.at >= settle.at && isOwnEnd(down))
+  const endsAt = Map.groupBy(ends, (down) => placeByFleetId(down, view))
+  for (const state of lastStates(view).values()) {
+    const { unit: file, targetState } = jobs?.get(state.unit) ?? {}
+    if (file === undefined || targetState !== 'launched' || !isAtRest(state)) continue
+    const ending = withItsNeeds(file, (name) => jobs?.get(name)?.unit).find(({ name }) => {
+      const all = name === file.name ? [] : (endsAt.get(placeOf({ ...state, unit: name })) ?? [])
+      return all.length >= 3 && all.some(({ at }) => at >= judged.at - toleratedMs(view))
+    })
+    if (ending)
+      return `${file.name} does not start on ${state.machine}: ${ending.name}, which it needs, ends again and again`
+  }
+  return undefined
 }
 
 function forLong(view: View, state: State, file: Unit, { judged }: Settling): string | undefined {

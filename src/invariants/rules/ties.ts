@@ -56,6 +56,10 @@ export const stopsWhenUnneeded = ({ options }: Unit): boolean =>
 export const startedWith = (unit: Unit, there: (name: UnitName) => Unit | undefined): readonly Unit[] =>
   reached(unit, 'starts', there)
 
+/** The unit, and those that are there and without which it is not started. */
+export const withItsNeeds = (unit: Unit, there: (name: UnitName) => Unit | undefined): readonly Unit[] =>
+  reached(unit, 'needs', there)
+
 /** The units that it may have started and that may have it started in turn, with itself; none where there is no such circle. */
 export const circleOf = (unit: Unit, there: (name: UnitName) => Unit | undefined): readonly Unit[] =>
   startedWith(unit, there).filter((other) =>
