@@ -19,6 +19,8 @@ import { type Row, row } from './row.ts'
 const UNITS = 1_000
 const STEPS = 10_000
 const A_STEP_MS = 500
+const RESTARTS = 2_000
+const A_LIFE_MS = 100_000
 
 /** As many machines, each asked for one unit at the beginning. */
 function unitsOnMachines(count: number): Schedule {
@@ -51,6 +53,19 @@ function manySteps(count: number): Schedule {
   return { seatrial: 'schedule', version: 1, seed: 1, topology, tuning, steps }
 }
 
+/** A global unit that systemd stops and starts again and again, while nothing changes in the registry but its state. */
+function manyRestarts(count: number): Schedule {
+  const service = `[Service]\nExecStart=/usr/bin/app\nRuntimeMaxSec=${A_LIFE_MS}ms\nRestart=always\n`
+  const file = `${service}[X-Fleet]\nGlobal=true\nMachineMetadata=zone=a\n`
+  const machines = cluster({ both: 1 }).machines.map((each) => ({ ...each, fleet: { metadata: { zone: 'a' } } }))
+  const steps: readonly Step[] = [
+    { when: { at: 0 }, do: 'start-unit', machine: 'm0', unit: 'a.service', file },
+    { when: { at: count * A_LIFE_MS }, do: 'wait' },
+  ]
+  const tuning = { ...REALISTIC, fleet: REALISTIC_FLEET, stormMs: (count + 1) * A_LIFE_MS }
+  return { seatrial: 'schedule', version: 1, seed: 1, topology: { machines }, tuning, steps }
+}
+
 /** Processor time of a trial in seconds, the median of some. */
 function cost(schedule: Schedule, runs: number): number {
   const seconds = Array.from({ length: runs }, () => {
@@ -66,6 +81,7 @@ export function* growthRows(): Generator<Row> {
   yield* grown('units on as many machines', unitsOnMachines, UNITS, 1)
   yield* asCommands()
   yield* grown('steps in a schedule', manySteps, STEPS, 3)
+  yield* grown('restarts of a unit', manyRestarts, RESTARTS, 3)
 }
 
 /** `seatrial run` with its reports, beyond what the smallest cluster costs. */

@@ -5,9 +5,10 @@ import { goesDown } from './going-down.ts'
 import { givenTimeToStop } from './killed-early.ts'
 import { CLOCK_SLACK_MS, heardBy } from '../history/clock-slack.ts'
 import { both, held, type Invariant, violated } from '../invariant.ts'
+import { countWhere } from '../history/timeline.ts'
 import { timelinesOf } from '../history/timelines.ts'
 import { clock } from '../history/clock.ts'
-import { behindMs, heardSince, unitOf, versionsDuring, versionsSince } from './registry-history.ts'
+import { behindMs, changesOf, heardSince, unitOf, versionsDuring, versionsSince } from './registry-history.ts'
 import type { RegistryVersions } from './registry-version.ts'
 import { isSystemdsOwn, restedAt, type Stop, stopsIn } from './stops.ts'
 import { type Wanted, wantedOn } from './wanted-on.ts'
@@ -32,9 +33,9 @@ export const notTakenDown: Invariant = {
       if (unit === undefined || goesDown(view, stop)) continue
       if (!unit.requirements.global && !holdsClaim(view, stop)) continue
       judged++
+      if (isSystemdsOwn(view, stop)) continue // first: there may be thousands, and no reason for them is found in the registry
       const known = versionsBetween(view, joinedAt(view, stop), stop.at)
       if (!isWantedThroughout(known, stop) && !isOnCallThroughout(view, stop)) continue
-      if (isSystemdsOwn(view, stop)) continue
       const says = `${stop.machine} stopped ${stop.unit} at ${clock(stop.at)}, though it was to run there.`
       return violated({ says, at: stop.at, events: [stop.up.id, stop.id] })
     }
@@ -47,11 +48,17 @@ function holdsClaim(view: View, stop: Stop): boolean {
   const { unit, machine, at } = stop
   const claim = claimsOn(view, placeOf(stop)).lastUntil(at)
   if (claim === undefined || fencedOf(view, machine).hasBetween(claim.at, at)) return false
-  const since = versionsSince(view, claim.revision, heardBy(view, at))
+  const until = heardBy(view, at)
   const givenBack = givenBackAfter(view, stop)
-  // from the end, since a claim is mostly lost shortly before the stop
-  const lost = since.findLast(({ revision, snapshot }) => revision < givenBack && snapshot.claims.get(unit) !== machine)
-  return lost === undefined
+  const first = versionsSince(view, claim.revision, until).at(0)
+  const changes = changesOf(view, unit)
+  const later = changes.slice(
+    countWhere(changes, ({ revision }) => revision <= claim.revision),
+    countWhere(changes, (version) => version.at <= until),
+  )
+  return [...(first ? [first] : []), ...later].every(
+    ({ revision, snapshot }) => revision >= givenBack || snapshot.claims.get(unit) === machine,
+  )
 }
 
 /** The revision at which the machine itself deleted the claim after the stop, which is no reason for that. Infinity: it did not. */

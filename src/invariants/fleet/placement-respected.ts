@@ -5,7 +5,7 @@ import { type Copy, copiesOf } from './copies.ts'
 import { held, type Invariant, violated } from '../invariant.ts'
 import { eventsOf } from '../history/kinds.ts'
 import { clock } from '../history/clock.ts'
-import { fleetIdOf, heardSince, registryAt, registryDuring, unitOf } from './registry-history.ts'
+import { fleetIdOf, heardSince, registryAt, registryDuring, unitOf, versionsDuring } from './registry-history.ts'
 import { hasItsMetadata, isItsMachine } from '../rules/units.ts'
 import type { Violation } from '../verdict.ts'
 import type { View } from '../history/view.ts'
@@ -59,20 +59,23 @@ const globalCopies = (view: View): readonly GlobalCopy[] =>
   })
 
 function misplacedGlobal(view: View, { machine, unit, up, file, id }: GlobalCopy): Violation | undefined {
-  const why = wrongMachine(file, id, () => registryDuring(view, 0, up.at))
+  // from the end and one by one: a unit that restarts for hours has thousands of starts, each after thousands of versions
+  const known = () =>
+    versionsDuring(view, 0, up.at)
+      .backwards()
+      .map(({ snapshot }) => snapshot)
+  const why = wrongMachine(file, id, known)
   if (why === undefined) return undefined
   return { says: `${machine} started ${unit} at ${clock(up.at)}, though ${why}.`, at: up.at, events: [up.id] }
 }
 
-function wrongMachine(
-  { requirements }: Unit,
-  machine: MachineId,
-  known: () => readonly Snapshot[],
-): string | undefined {
+function wrongMachine({ requirements }: Unit, machine: MachineId, known: () => Iterable<Snapshot>): string | undefined {
   if (!isItsMachine(requirements, machine)) return `it requires the machine ${requirements.machineId}`
   if (requirements.metadata.size === 0) return undefined
-  const present = known().flatMap(({ machines }) => machines.get(machine) ?? [])
-  if (present.some(({ metadata }) => hasItsMetadata(requirements, metadata))) return undefined
+  for (const { machines } of known()) {
+    const present = machines.get(machine)
+    if (present && hasItsMetadata(requirements, present.metadata)) return undefined
+  }
   return 'its metadata is not what it requires'
 }
 

@@ -69,8 +69,9 @@ function startFailed(view: View, stop: Stop): boolean {
   if (shown.some(({ active }) => active === 'active')) return false
   // systemd tells why only when the stop is over, and the machine or the run may end first
   const until = offOf(view, stop.machine).firstFrom(stop.at)?.at ?? Infinity
-  const since = [...statesOn(view, placeOf(stop)).between(stop.at, until)]
-  if (since.length > 0 && since.every(({ active }) => active === 'deactivating')) return true
+  const states = statesOn(view, placeOf(stop))
+  const isStopping = states.between(stop.at, until).every(({ active }) => active === 'deactivating')
+  if (isStopping && states.hasBetween(stop.at, until)) return true
   const result = failedOn(view, placeOf(stop)).firstFrom(stop.at)?.result
   return result === 'timeout' || (result === 'exit-code' && shown.some(({ sub }) => sub === 'start-post'))
 }
