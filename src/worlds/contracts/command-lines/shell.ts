@@ -48,7 +48,7 @@ const SCRIPTS: readonly (readonly [script: string, code: number | string])[] = [
   ['flock -s /run/a flock -sn /run/a true', 0],
   ['flock --shared /run/a flock -n /run/a true', 1],
   ['flock /run/a timeout 0.2 flock /run/a true', 124],
-  ["flock /run/a sleep 1 & while flock -n /run/a true; do sleep 0.05; done; flock /run/a -c 'exit 7'", 7],
+  ["flock /run/a sleep 0.5 & sleep 0.1; flock /run/a -c 'exit 7'", 7],
   // with -e a failure ends it, unless the script looks at it
   ['set -e; false; exit 3', 1],
   ["sh -ec 'true && false; exit 3'", 1],
