@@ -178,8 +178,8 @@ describe('the judge and the reference agree', () => {
         for (const [name, [lines, targetState]] of Object.entries(wishes)) {
           const unit = readUnit(name, lines.join('\n'))
           units.set(name, { unit, targetState })
-          // the order of starts is systemd's, and so is whom a unit takes with it: fleet reads neither
-          const { after: _, before: __, leads: ___, ...ties } = tiesOf(unit)
+          // the order of starts is systemd's, and so is whom a unit takes with it or cannot outlast: fleet reads none of these
+          const { after: _, before: __, leads: ___, bound: ____, ...ties } = tiesOf(unit)
           expect(asSets(ties)).toEqual(asSets(fleets.tiesOf(unit)))
         }
         const there = (name: string) => units.get(name)?.unit
