@@ -59,6 +59,7 @@ export function registeredAt(view: View, id: MachineId, until: number): number |
 
 export const failedOn = timelinesOf('unit.failed', placeByFleetId)
 export const upsOn = timelinesOf('unit.up', placeByFleetId)
+export const downsOn = timelinesOf('unit.down', placeByFleetId)
 
 /** By the name of the machine, which may have a twin. */
 export const joinsOf = timelinesOf('fleet.joined', toldBy)

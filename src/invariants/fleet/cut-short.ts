@@ -2,9 +2,8 @@
 
 import type { EventOf } from '../../history/event.ts'
 import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
-import { timelinesOf } from '../history/timelines.ts'
 import type { View } from '../history/view.ts'
-import { placeByFleetId, placeOf, statesOn } from './by-subject.ts'
+import { downsOn, placeOf, statesOn } from './by-subject.ts'
 import { goesDown } from './going-down.ts'
 import { registryDuring } from './registry-history.ts'
 
@@ -29,5 +28,3 @@ export function wasCutShort(view: View, failed: EventOf<'unit.failed'>): boolean
     })
   )
 }
-
-const downsOn = timelinesOf('unit.down', placeByFleetId)

@@ -10,7 +10,7 @@ import { eventsOf } from '../history/kinds.ts'
 import { type Settling, toleratedMs } from '../history/settling.ts'
 import type { View } from '../history/view.ts'
 import { circleOf, withItsNeeds } from '../rules/ties.ts'
-import { failedOn, lastStates, offOf, placeByFleetId, placeOf, statesOn } from './by-subject.ts'
+import { downsOn, failedOn, lastStates, offOf, placeOf, statesOn } from './by-subject.ts'
 import { isOwnEnd } from './copies.ts'
 import { registryOf, unitOf } from './registry-history.ts'
 import { isAtRest, isStarting, isStartingOrStopping } from './shown-units.ts'
@@ -46,14 +46,12 @@ function keepsRebooting(view: View, { settle, judged }: Settling): string | unde
 /** A unit whose start does not get through: each time that fleet asks for it, one that it needs ends before that. */
 function calledOff(view: View, { settle, judged }: Settling): string | undefined {
   const jobs = registryOf(view).at(-1)?.snapshot.jobs
-  const ends = eventsOf(view, 'unit.down').filter((down) => down.at >= settle.at && isOwnEnd(down))
-  const endsAt = Map.groupBy(ends, (down) => placeByFleetId(down, view))
   for (const state of lastStates(view).values()) {
     const { unit: file, targetState } = jobs?.get(state.unit) ?? {}
     if (file === undefined || targetState !== 'launched' || !isAtRest(state)) continue
     const ending = withItsNeeds(file, (name) => jobs?.get(name)?.unit).find(({ name }) => {
-      const all = name === file.name ? [] : (endsAt.get(placeOf({ ...state, unit: name })) ?? [])
-      return all.length >= 3 && all.some(({ at }) => at >= judged.at - toleratedMs(view))
+      const ends = [...downsOn(view, placeOf({ ...state, unit: name })).between(settle.at, Infinity)].filter(isOwnEnd)
+      return name !== file.name && ends.length >= 3 && ends.some(({ at }) => at >= judged.at - toleratedMs(view))
     })
     if (ending)
       return `${file.name} does not start on ${state.machine}: ${ending.name}, which it needs, ends again and again`

@@ -142,12 +142,10 @@ function isUnplaceable(view: View, { unit, reboot }: Outage, at: number): boolea
 function lostWhatItNeeds(view: View, { unit, reboot }: Outage, at: number): boolean {
   const jobs = registryAsOf(view, at)?.jobs
   const file = jobs?.get(unit)?.unit
+  const machine = fleetIdOf(view, reboot.machine) ?? reboot.machine
   const isLost = (name: string): boolean =>
     (jobs?.get(name)?.targetState ?? 'inactive') === 'inactive' &&
-    statesOn(view, placeOf({ unit: name, machine: fleetIdOf(view, reboot.machine) ?? reboot.machine })).hasBetween(
-      0,
-      at,
-    )
+    statesOn(view, placeOf({ unit: name, machine })).hasBetween(0, at)
   return file !== undefined && tiesOf(file).needs.some(isLost)
 }
 

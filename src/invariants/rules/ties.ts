@@ -13,7 +13,7 @@ import type { TargetState, Unit, UnitName } from '../../fleet/unit.ts'
  */
 export function hasAllItNeeds(unit: Unit, there: (name: UnitName) => Unit | undefined): boolean {
   if (tiesOf(unit).follows.length === 0) return true
-  const [needed, followed] = [reached(unit, 'needs', there), reached(unit, 'follows', there)]
+  const [needed, followed] = [withItsNeeds(unit, there), reached(unit, 'follows', there)]
   if (orderCircleOf(needed) !== undefined) return false
   return needed.every(
     (one) =>
