@@ -62,6 +62,8 @@ export class SimProcesses {
   readonly #observer: ProcessObserver
   readonly #around: Surroundings
   readonly #processes = new Map<ProcessId, Process>()
+  /** The same by their units. Those that have ended stay: a unit that restarts for hours has thousands. */
+  readonly #byUnit = new Map<UnitName, Process[]>()
   readonly #ports = new Ports()
   readonly #locks = new FileLocks()
   readonly #launch: ReturnType<typeof programsOf>
@@ -134,6 +136,7 @@ export class SimProcesses {
   /** The power goes, and all end without a word. Then the machine's clock is to be stopped. */
   stop(): void {
     this.#processes.clear()
+    this.#byUnit.clear()
     this.#ports.clear()
     this.#locks.clear()
     this.#engine?.powerOff()
@@ -186,6 +189,7 @@ export class SimProcesses {
       asking: [],
     }
     this.#processes.set(process.id, process)
+    this.#byUnit.getOrInsert(unit, []).push(process)
     if (role === 'main') this.#observer.up(process.id, command)
     if (role === 'stop') for (const other of this.#allOf(unit)) other.asked = true
     program.begin() // whoever hears of the start may ask at once whether it answers
@@ -225,7 +229,7 @@ export class SimProcesses {
     const { argv, role, unit } = process.command
     const exit = end.isGuess
       ? taken(end, process.command)
-      : withUnseenContainer(process.command, end, () => this.#allOf(unit))
+      : withUnseenContainer(process.command, end, this.#allOf(unit))
     if (role === 'stop') this.#stopEnded(process)
     else if (role !== 'stop-post' && codeOf(exit) !== codeOf(end)) this.#observer.letPass?.(unit, argv.join(' '))
     process.exit = exit
@@ -246,7 +250,7 @@ export class SimProcesses {
   }
 
   #allOf(unit: UnitName): readonly Process[] {
-    return [...this.#processes.values()].filter(({ command }) => command.unit === unit)
+    return this.#byUnit.get(unit) ?? []
   }
 
   #answers(process: Process, how: Answering): void {

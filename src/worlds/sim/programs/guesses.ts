@@ -29,9 +29,9 @@ interface Part {
  * and says why it may on the real machine.
  * @param others the processes that its unit has had in this boot
  */
-export function withUnseenContainer({ role }: Command, exit: Exit, others: () => readonly Part[]): Exit {
+export function withUnseenContainer({ role }: Command, exit: Exit, others: readonly Part[]): Exit {
   if (exit.says?.includes('No such container') !== true) return exit
-  const maker = others().findLast(({ command, heard }) => heard.actsUnseen && !command.role.startsWith('stop'))
+  const maker = others.findLast(({ command, heard }) => heard.actsUnseen && !command.role.startsWith('stop'))
   if (maker === undefined) return exit
   if (role.startsWith('stop')) return exited(0)
   const hint = `if ${maker.command.argv.join(' ')} makes it, only containers can show that`
