@@ -53,6 +53,21 @@ test('with a soak that is long enough they hold, and each machine has rebooted, 
   ])
 })
 
+test('a job that is left to its timer is not started by the boots of a rollout', () => {
+  const everywhere = (name: string, text: string) => ({ name, text: `${text}[X-Fleet]\nGlobal=true\n` })
+  const files = [
+    everywhere('web.service', WEB.replace('--rm', '--rm --name web')),
+    everywhere('reload.service', '[Service]\nType=oneshot\nExecStart=/usr/bin/docker kill -s HUP web\n'),
+    everywhere('reload.path', '[Path]\nPathChanged=/etc/web.conf\n'),
+  ]
+  const verdicts = (triggered: string[]) =>
+    plainRollouts(clusterOf({ etcd: 3, app: APP }, { units: ownUnits(files, [], triggered) })).map(
+      (schedule) => played(schedule).judgement.verdict,
+    )
+  expect(verdicts(['reload.service'])).toEqual(['holds', 'holds'])
+  expect(verdicts([])).toEqual(['undecided', 'undecided'])
+})
+
 test('windows that meet in summer alone have a rollout of their own', () => {
   const member = (window: string, timeZone = 'UTC') => ({ machines: 1, etcd: true, window, timeZone })
   const own = clusterOf(

@@ -1,7 +1,7 @@
 // Which units a schedule draws from: those of units-arbitrary.ts, which get into each other's way on purpose, or a person's own.
 
 import fc from 'fast-check'
-import { tiesOf } from '../fleet/manager/read/ties.ts'
+import { jobOf, tiesOf } from '../fleet/manager/read/ties.ts'
 import { requirementsOf } from '../fleet/x-fleet/index.ts'
 import { nameInfo } from '../fleet/unit-file/names.ts'
 import { parseTypedUnitFile } from '../fleet/unit-file/typed.ts'
@@ -44,7 +44,15 @@ export interface Units {
   /** What some of them ask of a machine's metadata, and machines that are drawn for them have: by key, the values. */
   readonly metadata: ReadonlyMap<string, readonly string[]>
   /** Absent: they are ours, and never all run at once. */
-  readonly own?: { readonly files: readonly DrawnUnit[]; readonly needNotRun: readonly string[] }
+  readonly own?: OwnUnits
+}
+
+export interface OwnUnits {
+  readonly files: readonly DrawnUnit[]
+  /** Those of which nobody expects that they run. */
+  readonly needNotRun: readonly string[]
+  /** Those that their owner only loads, and leaves to a timer or a path. */
+  readonly triggered: readonly string[]
 }
 
 /** A pool is made by reading all of its files, and the clusters of a hunt have few different sets of machines that run units. */
@@ -75,17 +83,24 @@ const FEW = 3
 /**
  * Somebody's own units: by name, with the texts of their files. A template stands for its instances: one more than there are
  * machines.
- * @param needNotRun those of which nobody expects that they run
  * @throws UnitFileInvalid
  */
-export function ownUnits(files: readonly DrawnUnit[], needNotRun: readonly string[] = []): Units {
+export function ownUnits(
+  files: readonly DrawnUnit[],
+  needNotRun: readonly string[] = [],
+  triggered: readonly string[] = [],
+): Units {
   const metadata = new Map<string, readonly string[]>()
   for (const { name, text } of instancesOf(files, FEW)) {
     for (const [key, values] of requirementsOf(name, parseTypedUnitFile(text)).metadata) {
       metadata.set(key, [...new Set([...(metadata.get(key) ?? []), ...values])])
     }
   }
-  return { in: pooled((fleet) => poolOf(instancesOf(files, fleet.length + 1))), metadata, own: { files, needNotRun } }
+  return {
+    in: pooled((fleet) => poolOf(instancesOf(files, fleet.length + 1))),
+    metadata,
+    own: { files, needNotRun, triggered },
+  }
 }
 
 function poolOf(units: readonly DrawnUnit[]): UnitPool {
@@ -174,6 +189,10 @@ export const startsOf = ({ name, text }: DrawnUnit): readonly string[] =>
 /** The units without which systemd does not start it. */
 export const needsOf = ({ name, text }: DrawnUnit): readonly string[] =>
   tiesOf({ name, options: parseTypedUnitFile(text) }).needs
+
+/** The unit that it starts, if it is a timer or a path. */
+export const triggeredOf = ({ name, text }: DrawnUnit): string | undefined =>
+  jobOf({ name, options: parseTypedUnitFile(text) })
 
 /** The units that have to be on its machine (`MachineOf`). */
 export const peersOf = ({ name, text }: DrawnUnit): readonly string[] =>

@@ -1,6 +1,6 @@
 // A cluster of one's own as it is on most days: its limits are set, and all of its units are up.
 
-import { templateOf, type Units } from '../actions/unit-pool.ts'
+import { type OwnUnits, templateOf } from '../actions/unit-pool.ts'
 import type { Setting } from '../machine/setting.ts'
 import { reference } from '../machine/reference.ts'
 import { firstFleetOf } from '../machine/topology.ts'
@@ -9,6 +9,7 @@ import type { ScheduleOptions } from '../schedule/arbitrary.ts'
 import { startsAtOpenings } from '../schedule/own-calendar.ts'
 import { stepsFor } from '../schedule/own-policy.ts'
 import type { Operation, Schedule, Step } from '../schedule/schedule.ts'
+import { leftToTriggers } from '../schedule/triggered-units.ts'
 import { withUnits } from '../schedule/with-units.ts'
 import type { InstantWorld } from '../worlds/world.ts'
 import { runTrialNow } from './trial.ts'
@@ -49,14 +50,14 @@ export function atWork(setting: Setting, options: AtWorkOptions): Opening | unde
 /** A template without instances gets one for each machine. What need not run is only loaded, for systemd to start where another needs it. */
 function withOwnUnits(
   schedule: Schedule,
-  { files, needNotRun }: NonNullable<Units['own']>,
+  { files, needNotRun, triggered }: OwnUnits,
   mayLoad: boolean,
 ): Schedule | undefined {
   const used = files.filter(({ name }) => !needNotRun.includes(name) || (mayLoad && templateOf(name) !== name))
   const steps = withUnits(schedule, used, firstFleetOf(schedule.topology).length)?.steps.map((step): Step =>
     step.do === 'start-unit' && needNotRun.includes(step.unit) ? { ...step, do: 'load-unit' } : step,
   )
-  return steps && { ...schedule, steps }
+  return steps && leftToTriggers({ ...schedule, steps }, mayLoad ? triggered : [])
 }
 
 /** Ready just as a window opens, once for each set of windows that are ever open together: while all are shut, nothing can be said. */

@@ -1,10 +1,11 @@
-import { expect, test } from '@jest/globals'
+import { describe, expect, test } from '@jest/globals'
 import { ownUnits } from '../actions/unit-pool.ts'
 import { QUICK } from '../machine/tuning.ts'
 import { cluster } from './arbitrary.ts'
 import { withNeeded, withOursNeeded, withoutDutyAlone } from './needed-units.ts'
 import type { Schedule, Step } from './schedule.ts'
-import { unitsOf } from './with-units.ts'
+import { leftToTriggers } from './triggered-units.ts'
+import { unitsBrought, unitsOf, unitsOfFolder } from './with-units.ts'
 
 const FILES = {
   'side@.service': '[X-Fleet]\nMachineOf=web@%i.service\n',
@@ -51,4 +52,44 @@ test.each([
   ['destroyed', [DATA, step('destroy-unit', 'data.mount')], ['side@2.service', 'web@2.service']],
 ])('who need not run where a required unit is %s', (_, steps, excused) => {
   expect(withoutDutyAlone(of([SIDE, WEB, ...steps]), own).expect?.notRunning).toEqual(excused)
+})
+
+test('a unit that is started without a file need not run, unless another step has one', () => {
+  const { file: _, ...byName } = DATA as Step & { file: string }
+  expect(withoutDutyAlone(of([byName as Step]), own).expect?.notRunning).toEqual(['data.mount'])
+  expect(withoutDutyAlone(of([DATA, byName as Step]), own).expect).toBeUndefined()
+})
+
+describe('a job that is left to its timer', () => {
+  const texts = {
+    'backup.timer': '[Timer]\nOnCalendar=daily\n',
+    'backup.service': '[Unit]\nRequisite=db.service\n',
+    'db.service': '[Service]\nExecStart=/usr/bin/app\n',
+  }
+  const { unitFiles, triggered } = unitsOfFolder(Object.entries(texts).map(([name, text]) => ({ name, text })))
+  const timed = ownUnits(unitFiles, [], triggered).own
+  const order = (does: string, unit: keyof typeof texts) => ({ ...step(does, unit), file: texts[unit] }) as Step
+  const [timer, db] = [order('start-unit', 'backup.timer'), order('start-unit', 'db.service')]
+  const [loaded, started] = [order('load-unit', 'backup.service'), order('start-unit', 'backup.service')]
+
+  test('is loaded with it, and what it needs is started', () => {
+    expect(withNeeded(of([timer]), timed).steps).toEqual([timer, loaded, db])
+  })
+
+  test('need not run in a drawn schedule, nor need its timer', () => {
+    const { expect: expected } = withoutDutyAlone(of([timer, started, db]), timed)
+    expect(expected?.notRunning).toEqual(['backup.service', 'backup.timer'])
+  })
+
+  test('is loaded before its timer is started, where all units are', () => {
+    const later = { ...timer, when: { at: QUICK.callTimeoutMs } }
+    expect(leftToTriggers(of([timer, started, db]), ['backup.service']).steps).toEqual([later, loaded, db])
+  })
+
+  test('is one of a schedule that only loads it, and expects it to run', () => {
+    expect(unitsBrought(of([timer, loaded, db])).triggered).toEqual(['backup.service'])
+    expect(unitsBrought(of([timer, started, db])).triggered).toBeUndefined()
+    const expectation = { violated: [], notRunning: ['backup.service'] }
+    expect(unitsBrought({ ...of([timer, loaded, db]), expect: expectation }).triggered).toBeUndefined()
+  })
 })

@@ -4,6 +4,7 @@ import { instancesOf, templateOf } from '../actions/unit-pool.ts'
 import type { DrawnUnit } from '../actions/units-arbitrary.ts'
 import { firstFleetOf } from '../machine/topology.ts'
 import type { Schedule, Step } from './schedule.ts'
+import { triggeredAmong } from './triggered-units.ts'
 
 /** Where no step and no file names an instance of a template, it has these many. */
 const INSTANCES = 2
@@ -67,16 +68,32 @@ function withInstances(files: readonly DrawnUnit[], { steps }: Schedule): readon
   return files.flatMap((file) => instances.get(file.name)?.map((name) => ({ name, text: file.text })) ?? file)
 }
 
-/** The units that it brings, with those of them that its steps do not start, or do not expect to run. Empty lists are left out. */
+/**
+ * The units that it brings, with those of them that its steps do not start, or do not expect to run, and those that it leaves to a timer
+ * or a path. Empty lists are left out.
+ */
 export function unitsBrought(schedule: Schedule): {
   readonly unitFiles?: readonly DrawnUnit[]
   readonly needNotRun?: readonly string[]
+  readonly triggered?: readonly string[]
 } {
   const unitFiles = withInstances(unitsOf(schedule), schedule)
   const mustRun = new Set(schedule.steps.flatMap((step) => (step.do === 'start-unit' ? [step.unit] : [])))
-  for (const name of schedule.expect?.notRunning ?? []) mustRun.delete(name)
+  const excused = schedule.expect?.notRunning ?? []
+  for (const name of excused) mustRun.delete(name)
   const needNotRun = unitFiles.map(({ name }) => name).filter((name) => !mustRun.has(name))
-  return { ...(unitFiles.length > 0 && { unitFiles }), ...(needNotRun.length > 0 && { needNotRun }) }
+  const triggered = triggeredAmong(unitFiles).filter((name) => !mustRun.has(name) && !excused.includes(name))
+  return {
+    ...(unitFiles.length > 0 && { unitFiles }),
+    ...(needNotRun.length > 0 && { needNotRun }),
+    ...(triggered.length > 0 && { triggered }),
+  }
+}
+
+/** The same of a folder, where no step says anything: all are to run, and what a timer or a path starts is left to it. */
+export function unitsOfFolder(unitFiles: readonly DrawnUnit[]) {
+  const triggered = triggeredAmong(unitFiles)
+  return { unitFiles, needNotRun: undefined, triggered: triggered.length > 0 ? triggered : undefined }
 }
 
 export const unitsNamedIn = ({ steps }: Pick<Schedule, 'steps'>): ReadonlySet<string> =>

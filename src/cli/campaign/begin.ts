@@ -67,6 +67,8 @@ const TYPED: Partial<Record<string, string>> = {
 function optionsThatDiffer(here: Campaign['hunt'], there: Campaign['hunt']): readonly string[] {
   const keys = Object.keys({ ...here, ...there })
   const text = (hunt: object, key: string) => JSON.stringify(Reflect.get(hunt, key))
-  const differ = keys.filter((key) => !['platform', 'caveats'].includes(key) && text(here, key) !== text(there, key))
+  const differ = keys.filter(
+    (key) => !['platform', 'caveats', 'triggered'].includes(key) && text(here, key) !== text(there, key),
+  )
   return [...new Set(differ.map((key) => TYPED[key] ?? `--${key}`))]
 }

@@ -4,6 +4,7 @@ import type { Command } from 'commander'
 import { BATCH } from '../../harness/draws.ts'
 import type { DrawnFleet, DrawnUpdates, Pace } from '../../schedule/arbitrary.ts'
 import { channelSlips } from '../../schedule/slips.ts'
+import { unitsOfFolder } from '../../schedule/with-units.ts'
 import { CHANNEL_ORDER } from '../../updates/rollout/catalogue.ts'
 import { hasFleet } from '../../machine/topology.ts'
 import { type ContainerFlags, refuseWithoutCompose } from '../containers/flags.ts'
@@ -117,7 +118,7 @@ export async function huntCommand(options: HuntCommandOptions, command?: Command
     ...own,
     unitFiles,
     ...(caveats.length > 0 && { caveats }),
-    ...(options.units !== undefined && { needNotRun: undefined }),
+    ...(named && unitsOfFolder(named)),
   } as const
   if (campaign && queue !== undefined) {
     const hasSeed = options.seed !== undefined

@@ -1,8 +1,10 @@
 import { expect, test } from '@jest/globals'
-import { runTrialNow } from '../../harness/trial.ts'
+import { runTrialNow, type Tried } from '../../harness/trial.ts'
 import { reference } from '../../machine/reference.ts'
 import { QUICK } from '../../machine/tuning.ts'
 import { cluster } from '../../schedule/arbitrary.ts'
+import type { Schedule } from '../../schedule/schedule.ts'
+import { unitsOfFolder } from '../../schedule/with-units.ts'
 import { simWorld } from '../../worlds/sim/sim-world.ts'
 import { idleTrial, notRunning, whyIdle } from './calm-trial.ts'
 
@@ -55,4 +57,46 @@ test.each([
   expect(whyIdle(tried)).toMatch(/^web\.service had run, and is down in the end: .* name "\/web" is already in use/)
   expect(idle(run, ['power-cut'])).toBeUndefined()
   expect(idle(`ExecStartPre=-/usr/bin/docker rm web\n${run}`)).toBeUndefined()
+})
+
+const backups = (command: string, at = '') => [
+  {
+    name: `db${at}.service`,
+    text: '[Service]\nExecStartPre=-/usr/bin/docker rm -f db\nExecStart=/usr/bin/docker run --name db postgres\n',
+  },
+  {
+    name: `backup${at}.service`,
+    text: `[Unit]\nRequisite=db${at && '@%i'}.service\n[Service]\nType=oneshot\nExecStart=${command}\n[X-Fleet]\nMachineOf=db${at && '@%i'}.service\n`,
+  },
+  {
+    name: `backup${at}.timer`,
+    text: `[Timer]\nOnCalendar=yearly\n[X-Fleet]\nMachineOf=backup${at && '@%i'}.service\n`,
+  },
+]
+
+test.each(['', '@'])('the job of backup%s.timer is tried once all else is up, and is not started by a boot', (at) => {
+  const runs: Tried[] = []
+  const play = (schedule: Schedule) => runs[runs.push(runTrialNow(simWorld, schedule, reference)) - 1]!
+  const folder = unitsOfFolder(backups('/usr/bin/docker exec db pg_dumpall', at))
+  expect(notRunning(folder)).toBeUndefined()
+  expect(idleTrial(folder, play)).toBeUndefined()
+  const ranIt = ({ recording }: Tried) =>
+    recording.events.some((event) => event.kind === 'unit.up' && event.unit.startsWith('backup'))
+  expect(runs.map((run) => [run.schedule.name, ranIt(run)])).toEqual([
+    ['without-faults', false],
+    ['jobs-by-hand', true],
+    ['after-a-power-cut', false],
+  ])
+})
+
+test('a job that would fail when its timer elapses is named, also where a cluster’s file only loads it', () => {
+  const folder = unitsOfFolder(backups('/usr/bin/docker exec database pg_dumpall'))
+  const why = expect.stringMatching(/^backup\.service failed .*No such container: database/)
+  expect(notRunning(folder)).toEqual({ why, isAll: false })
+  expect(notRunning({ ...folder, needNotRun: ['backup.service'] })).toEqual({ why, isAll: false })
+})
+
+test('a unit that keeps rebooting its machines is not said to have no place', () => {
+  const text = '[Service]\nType=oneshot\nExecStart=/usr/bin/systemctl reboot\n[X-Fleet]\nGlobal=true\n'
+  expect(notRunning({ unitFiles: [{ name: 'reboot.service', text }] })).toBeUndefined()
 })

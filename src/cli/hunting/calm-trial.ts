@@ -17,6 +17,7 @@ import { REALISTIC } from '../../machine/tuning.ts'
 import { cluster } from '../../schedule/arbitrary.ts'
 import { inZones, withFleetTimesIfNeeded } from '../../schedule/fleet-arbitrary.ts'
 import type { Schedule, Step } from '../../schedule/schedule.ts'
+import { isAmong, leftToTriggers } from '../../schedule/triggered-units.ts'
 import { withUnits } from '../../schedule/with-units.ts'
 import { simWorld } from '../../worlds/sim/sim-world.ts'
 import type { OwnCluster } from '../topologies.ts'
@@ -38,7 +39,9 @@ type Given = Partial<OwnCluster> & Pick<Schedule, 'name'> & Pick<HuntOptions, 'w
 /** The plainest run in which a unit does not run, or does not come back; undefined: there is none. */
 export function idleTrial<Run extends Tried>(own: Given, play: (schedule: Schedule) => Run): Run | undefined {
   const calm = calmTrial(own, play)
-  if (calm === undefined || whyIdle(calm) !== undefined) return calm
+  if (calm === undefined) return undefined
+  const whole = jobsTrial(calm, own, play)
+  if (whyIdle(whole) !== undefined) return whole
   if (own.without?.includes('power-cut')) return undefined
   const cut = play({ ...withPowerCut(calm), name: named(own, 'after-a-power-cut') })
   return whyIdle(cut) === undefined ? undefined : cut
@@ -57,7 +60,28 @@ const named = ({ name }: Given, what: string): string => (name === undefined ? w
 /** Starts all units without any fault. Undefined: there are none, or no machines for them. */
 function calmTrial<Run extends Tried>(own: Given, play: (schedule: Schedule) => Run): Run | undefined {
   const calm = calmSchedule(own)
-  if (calm === undefined) return undefined
+  return calm && patiently(calm, play)
+}
+
+/** A run ends long before most timers elapse, so their jobs are started by hand once all else is up. Without any it is the calm one. */
+function jobsTrial<Run extends Tried>(calm: Run, own: Given, play: (schedule: Schedule) => Run): Run {
+  const {
+    schedule,
+    recording: { endedAt: at },
+  } = calm
+  const { tuning, steps } = schedule
+  const starts = steps.flatMap((step): Step | readonly Step[] =>
+    step.do === 'load-unit' ? { when: { at }, do: 'start-unit', machine: step.machine, unit: step.unit } : [],
+  )
+  if (starts.length === 0 || whyIdle(calm) !== undefined) return calm
+  const stormMs = at + tuning.callTimeoutMs
+  return patiently(
+    { ...schedule, name: named(own, 'jobs-by-hand'), tuning: { ...tuning, stormMs }, steps: [...steps, ...starts] },
+    play,
+  )
+}
+
+function patiently<Run extends Tried>(calm: Schedule, play: (schedule: Schedule) => Run): Run {
   const tried = play(calm)
   const hasFailed = tried.recording.events.some(({ kind }) => kind === 'unit.failed')
   if (whyIdle(tried) === undefined || hasFailed || calm.tuning.settleMs >= SLOW_START_MS) return tried
@@ -65,13 +89,15 @@ function calmTrial<Run extends Tried>(own: Given, play: (schedule: Schedule) => 
 }
 
 function calmSchedule(own: Given): Schedule | undefined {
-  const { unitFiles, needNotRun = [], tuning = REALISTIC, startsAt, apps } = own
+  const { unitFiles, triggered = [], tuning = REALISTIC, startsAt, apps } = own
   if (unitFiles === undefined) return undefined
   const topology = own.topology ?? clusterFor(unitFiles)
   const setting = withFleetTimesIfNeeded({ topology, tuning, startsAt, apps })
+  const needNotRun = own.needNotRun?.filter((unit) => !isAmong(triggered, unit)) ?? []
   const expect = needNotRun.length > 0 && { expect: { violated: [], notRunning: needNotRun } }
   const calm = { seatrial: 'schedule', version: 1, name: named(own, 'without-faults'), seed: 1, steps: [] } as const
-  return withUnits({ ...calm, ...setting, ...expect }, unitFiles)
+  const started = withUnits({ ...calm, ...setting, ...expect }, unitFiles)
+  return started && leftToTriggers(started, triggered)
 }
 
 function clusterFor(files: readonly DrawnUnit[]): Topology {
@@ -85,17 +111,21 @@ export function whyIdle({ judgement }: Tried): string | undefined {
   return judgement.verdict === 'undecided' && verdict?.kind === 'undecided' ? verdict.why : undefined
 }
 
+const onTheReference = (schedule: Schedule): Tried => runTrialNow(simWorld, schedule, reference)
+
 /** Starts them on the reference. Undefined: all run. */
 export function notRunning(own: Partial<OwnCluster>): NotRunning | undefined {
-  const tried = calmTrial(own, (schedule) => runTrialNow(simWorld, schedule, reference))
-  if (tried === undefined) return undefined
+  const calm = calmTrial(own, onTheReference)
+  if (calm === undefined) return undefined
+  const tried = jobsTrial(calm, own, onTheReference)
   const view = viewOf(tried.schedule, tried.recording.events)
   const why = whyIdle(tried) ?? withoutPlace(view, own.needNotRun)
   return why === undefined ? undefined : { why, isAll: eventsOf(view, 'unit.up').length === 0 }
 }
 
-/** The promise excuses such a unit as long as others run. */
+/** The promise excuses such a unit as long as others run. One that has run had a place, though it may have taken that down. */
 function withoutPlace(view: View, needNotRun: readonly string[] = []): string | undefined {
-  const unit = everyUnitOf(view).find(({ name }) => !needNotRun.includes(name) && isUnplaceable(view, name))?.name
+  const excused = new Set([...needNotRun, ...eventsOf(view, 'unit.up').map(({ unit }) => unit)])
+  const unit = everyUnitOf(view).find(({ name }) => !excused.has(name) && isUnplaceable(view, name))?.name
   return unit && `${unit} ${whyNotRun(view, unit)}`
 }

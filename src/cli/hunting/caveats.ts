@@ -3,6 +3,7 @@
 
 import type { DrawnUnit } from '../../actions/units-arbitrary.ts'
 import { printableLine } from '../../reporting/printable.ts'
+import { unitsOfFolder } from '../../schedule/with-units.ts'
 import { misspeltApps } from '../doubts.ts'
 import { UsageError } from '../exit.ts'
 import { notice } from '../notice.ts'
@@ -32,7 +33,7 @@ async function idleAmong(
   own: OwnCluster | undefined,
   named: readonly DrawnUnit[] | undefined,
 ): Promise<readonly string[]> {
-  const cluster = named ? { ...own, unitFiles: named, needNotRun: [] } : own
+  const cluster = named ? { ...own, ...unitsOfFolder(named) } : own
   const idle = cluster?.unitFiles && (await import('./calm-trial.ts')).notRunning(cluster)
   if (idle === undefined) return []
   const why = `without any fault, ${printableLine(idle.why)}`

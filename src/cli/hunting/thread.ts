@@ -46,6 +46,8 @@ export interface HuntJob extends Omit<HuntOptions, Here | 'maxRuns'> {
   readonly unitFiles?: readonly DrawnUnit[] | undefined
   /** Those of them of which nobody expects that they run. */
   readonly needNotRun?: readonly string[] | undefined
+  /** Those that are left to a timer or a path. */
+  readonly triggered?: readonly string[] | undefined
   /** Goes on after a find, until it is quiet for long. Absent: the first find ends the hunt. */
   readonly quiet?: Quiet | undefined
   /** Looks at a share of the schedules alone. */
@@ -103,7 +105,7 @@ const tell = (message: HuntMessage): void => parentPort?.postMessage(message)
 const clock = (): number => performance.now()
 
 async function work({ job, cells }: ThreadData): Promise<void> {
-  const { platform: path, unitFiles, needNotRun, seed, maxMs, quiet, ...rest } = job
+  const { platform: path, unitFiles, needNotRun, triggered, seed, maxMs, quiet, ...rest } = job
   const [loaded, code] = await withCode(async () => ({
     ...(await loadPlatform(path)),
     promises: await ownPromises(),
@@ -112,7 +114,7 @@ async function work({ job, cells }: ThreadData): Promise<void> {
   tell({ kind: 'loaded', platform: platform.name, code, untried: await untriedOf(loaded, job.around ?? [job]) })
   const shared = new Shared(cells)
   let run = 0
-  const units = unitFiles && ownUnits(unitFiles, needNotRun)
+  const units = unitFiles && ownUnits(unitFiles, needNotRun, triggered)
   const every =
     job.every === undefined ? undefined : everyOne({ ...rest, world: simWorld, ...(units && { units }) }, job.every)
   const made = every ?? (job.around && new Neighbourhood(job.around, seed))

@@ -9,7 +9,7 @@ import { Spans } from '../history/spans.ts'
 import { timelinesOf } from '../history/timelines.ts'
 import type { Reboot, View } from '../history/view.ts'
 import { hasItsMetadata } from '../rules/units.ts'
-import { triggeredBy } from '../../fleet/manager/read/ties.ts'
+import { jobOf } from '../../fleet/manager/read/ties.ts'
 import { type ActiveTime, activeTimesOf } from './active-times.ts'
 import { byFleetId, failedOn, fencedOf, offOf, placeByFleetId, placeOf, statesOn } from './by-subject.ts'
 import { isOwnEnd } from './copies.ts'
@@ -71,10 +71,7 @@ export const isJob = (view: View, unit: Unit): boolean => isOneshot(unit) || isT
 
 export const isTriggered = (view: View, { name }: Unit): boolean => triggered(view).has(name)
 
-const triggered = memoised(
-  (view) =>
-    new Set(everyUnitOf(view).flatMap((unit) => (unit.name.endsWith('.socket') ? [] : (triggeredBy(unit) ?? [])))),
-)
+const triggered = memoised((view) => new Set(everyUnitOf(view).flatMap((unit) => jobOf(unit) ?? [])))
 
 /** As systemd sees it, which knows of the commands that follow and of `SuccessExitStatus=`. */
 function endedWell(view: View, down: EventOf<'unit.down'>): boolean {

@@ -66,5 +66,9 @@ export function tiesOf(unit: Written): Readonly<Record<Tie, readonly UnitName[]>
 export const triggeredBy = ({ name, options }: Written): UnitName | undefined =>
   readTriggered(name, new Settings(options), specifiersOf(name, {}))
 
+/** The job that a timer or a path starts when its time has come; undefined: it is neither. A socket's service is there to stay. */
+export const jobOf = (unit: Written): UnitName | undefined =>
+  unit.name.endsWith('.socket') ? undefined : triggeredBy(unit)
+
 /** Whether it is a socket that needs no service. */
 export const acceptsItself = ({ name, options }: Written): boolean => readAccepts(name, new Settings(options))
