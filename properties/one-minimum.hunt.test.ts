@@ -11,7 +11,7 @@ import { simWorld } from '../src/worlds/sim/sim-world.ts'
 import { huntFor, huntToTheEnd } from './hunts.ts'
 
 // No plain story shows the last two: one needs three steps, the other four machines.
-test.each(['cas-left-out', 'released-at-start', 'waits-ever-longer', 'full-at-equal'])(
+test.each(['cas-left-out', 'released-at-start', 'ended-started-again', 'waits-ever-longer', 'full-at-equal'])(
   'what three seeds find of %s ends in one schedule, byte for byte',
   (name) => {
     const bug = seededBugs.find(({ platform }) => platform.name === name)!

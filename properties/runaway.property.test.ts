@@ -1,6 +1,7 @@
 // A platform whose programs do not wait: the simulation could not go on. The trial ends there, and the platform has crashed.
 
 import { expect, test } from '@jest/globals'
+import endedStartedAgain from '../platforms/seeded-bugs/ended-started-again.ts'
 import { violatedBy } from '../src/harness/judge.ts'
 import { runTrialNow } from '../src/harness/trial.ts'
 import type { Platform } from '../src/machine/platform.ts'
@@ -8,6 +9,7 @@ import { reference } from '../src/machine/reference.ts'
 import { QUICK, REALISTIC } from '../src/machine/tuning.ts'
 import { now, type Program, receive, sleep } from '../src/runtime/operation.ts'
 import { cluster } from '../src/schedule/arbitrary.ts'
+import { fleetTimes } from '../src/schedule/fleet-arbitrary.ts'
 import type { Schedule } from '../src/schedule/schedule.ts'
 import { simWorld } from '../src/worlds/sim/sim-world.ts'
 
@@ -114,4 +116,18 @@ test('one that waits has not, however long the schedule is: then it is the harne
   const { judgement, recording } = runTrialNow(simWorld, long, platform)
   expect([judgement.verdict, violatedBy(judgement)]).toEqual(['harness-fault', []])
   expect(recording.events.at(-1)).toMatchObject({ kind: 'harness.fault', what: expect.stringContaining('too long') })
+})
+
+test('an agent that keeps starting a unit at its start limit is blamed for that, and the unit has not crashed', () => {
+  const machines = cluster({ both: 1 }).machines.map((spec) => ({ ...spec, fleet: { metadata: {} } }))
+  const file = '[Service]\nExecStart=/usr/bin/app --exit 1\n'
+  const failing: Schedule = {
+    ...schedule,
+    topology: { machines },
+    tuning: { ...fleetTimes(QUICK), stormMs: 1_000, settleMs: 1_000 },
+    steps: [{ when: { at: 0 }, do: 'start-unit', machine: 'm0', unit: 'a.service', file }],
+  }
+  const violated = violatedBy(runTrialNow(simWorld, failing, endedStartedAgain).judgement)
+  expect(violated).toContain('started-with-reason')
+  expect(violated).not.toContain('no-crash')
 })

@@ -17,6 +17,7 @@ import { queueJob } from './processes.ts'
 import { refusedByFile, START_REFUSED } from './read/by-dependency.ts'
 import { machineOrdersOf, type Occasion } from './read/machine-orders.ts'
 import { type ReadFile, readFile } from './read/read-file.ts'
+import { StartPace } from './start-pace.ts'
 import { type RebootCall, Systemctl, type SystemctlCall } from './systemctl.ts'
 
 export interface ModelManager extends RunningManager {
@@ -31,6 +32,7 @@ const DONE = ok(undefined)
 class Manager implements ModelManager {
   readonly #config: ManagerConfig
   readonly #deadlines = new Deadlines()
+  readonly #pace = new StartPace()
   readonly #units = new Map<UnitName, LoadedUnit>()
   /** Units that were loaded while an older one of their name is being unloaded: they wait for its end. */
   readonly #next = new Map<UnitName, LoadedUnit>()
@@ -116,6 +118,7 @@ class Manager implements ModelManager {
   }
 
   *start(name: UnitName): Program<Outcome<void>> {
+    yield* this.#pace.take(name)
     const queued = yield* queueJob()
     if (queued.kind !== 'ok') return queued
     if ((yield* now()) >= this.#deadlines.until(name)) return fail(`Unit ${name} is past its deadline.`)
@@ -210,6 +213,7 @@ class Manager implements ModelManager {
     if (!unit.leaving || !unit.run.atRest || this.#units.get(name) !== unit) return
     this.#units.delete(name)
     this.#deadlines.forget(name)
+    this.#pace.forget(name)
     this.#jobs.forget(unit)
     yield* unit.run.retire()
     const next = this.#next.get(name)
