@@ -11,7 +11,7 @@ import { readStates } from '../registry/states.ts'
 import { desiredOn } from '../placement/desired.ts'
 import { lacksUnit, startedBy } from '../placement/ties.ts'
 import type { Job, Snapshot } from '../snapshot.ts'
-import { isRefused, type Readiness, readinessOf, together } from './readiness.ts'
+import { isRefused, mayNeverStart, type Readiness, readinessOf, together } from './readiness.ts'
 
 /**
  * This machine has what it is to have (readiness.ts), and every unit of the cluster that is to run, and has a machine, runs
@@ -43,7 +43,8 @@ function isToRun({ unit, targetState, target }: Job, snapshot: Snapshot): boolea
 }
 
 /** By what their machines say of them. */
-function* readinessOfAll(placed: readonly Job[], { jobs }: Snapshot): Program<Readiness> {
+function* readinessOfAll(placed: readonly Job[], snapshot: Snapshot): Program<Readiness> {
+  const { jobs } = snapshot
   const read = yield* readStates({})
   if (read.kind !== 'ok') return 'away'
   const shown = new Map(read.value.states.map((state) => [`${state.unit} ${state.machine}`, state]))
@@ -54,7 +55,13 @@ function* readinessOfAll(placed: readonly Job[], { jobs }: Snapshot): Program<Re
       return state && state.hash === other?.hash && isRefused(state) ? undefined : other
     })
   const startable = placed.filter((job) => !needsUnusable(job))
-  const said = together(startable.map((job) => readinessThere(job, shown.get(`${job.name} ${job.target}`))))
+  const said = together(
+    startable.map(({ name, unit, target = '' }) => {
+      const state = shown.get(`${name} ${target}`)
+      const readiness = readinessThere(unit, state)
+      return readiness === 'away' && mayNeverStart(state, snapshot, target) ? 'silent' : readiness
+    }),
+  )
   if (said !== 'back') return said
   const running = placed.filter(({ name, target }) => shown.get(`${name} ${target}`)?.sub === 'running')
   return yield* readinessSinceClaims(running, read.value.kvs)
@@ -73,7 +80,7 @@ function* readinessSinceClaims(running: readonly Job[], states: readonly KeyValu
   return running.some(isOld) ? 'silent' : 'back'
 }
 
-function readinessThere({ unit }: Job, state: UnitState | undefined): Readiness {
+function readinessThere(unit: Job['unit'], state: UnitState | undefined): Readiness {
   if (state === undefined || state.hash !== unit?.hash) return 'away'
   if (isRefused(state)) return 'back'
   if (!state.launched) return 'away'

@@ -1,16 +1,19 @@
 // Whether a machine's applications are back: only then does it mark its boot good, and gives the reboot lock on.
 
+import type { MachineId } from '../../history/event.ts'
 import type { FleetParts } from '../daemon.ts'
 import type { ManagedUnit } from '../manager/manager.ts'
+import { orderCircleOf } from '../manager/read/order.ts'
 import { owed } from '../placement/owed.ts'
 import { desiredOn, type DesiredUnit } from '../placement/desired.ts'
 import { lacksUnit, startedBy } from '../placement/ties.ts'
+import type { Snapshot } from '../snapshot.ts'
 import type { Unit } from '../unit.ts'
 import { withUnknown } from './called.ts'
 
 /**
  * How far the desired units have come. `away`: one is not scheduled or not started yet. `silent`: all of them run, but one
- * does not answer requests yet, as far as is known.
+ * does not answer requests yet, as far as is known, or may never start.
  */
 export type Readiness = 'away' | 'silent' | 'back'
 
@@ -41,10 +44,26 @@ export function readinessOf({ cache, config, session, manager }: FleetParts): Re
     return managed && managed.hash === unit?.hash && isRefused(managed.state) ? undefined : unit
   }
   return together(
-    [...units].map(([name, desired]) =>
-      lacksUnit(desired.unit, usable) || isHeldUp(desired.unit) ? 'back' : readinessHere(desired, here.get(name)),
-    ),
+    [...units].map(([name, desired]) => {
+      if (lacksUnit(desired.unit, usable) || isHeldUp(desired.unit)) return 'back'
+      const managed = here.get(name)
+      const readiness = readinessHere(desired, managed)
+      return readiness === 'away' && mayNeverStart(managed?.state, snapshot, config.machine) ? 'silent' : readiness
+    }),
   )
+}
+
+/**
+ * Where units of a machine are ordered in a circle, systemd may refuse a start there, or let it wait for ever. Whether it does depends
+ * on which came first. So a unit at rest is waited for as one that does not answer is: for a while.
+ */
+export function mayNeverStart(
+  state: { readonly active: string } | undefined,
+  snapshot: Snapshot,
+  machine: MachineId,
+): boolean {
+  if (state?.active !== 'inactive' && state?.active !== 'failed') return false
+  return orderCircleOf(Array.from(desiredOn(snapshot, machine).units.values(), ({ unit }) => unit)) !== undefined
 }
 
 /** systemd does not start a unit whose file it cannot use, however long one waits. */

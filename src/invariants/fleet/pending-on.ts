@@ -8,7 +8,7 @@ import { conditionOf } from '../rules/conditions.ts'
 import { Settings } from '../../fleet/manager/read/settings.ts'
 import { tiesOf } from '../../fleet/manager/read/ties.ts'
 import type { Unit } from '../../fleet/unit.ts'
-import { hasAllItNeeds, isAmong, startedWith, withThoseBehind } from '../rules/ties.ts'
+import { hasAllItNeeds, isAmong, orderedInCircles, startedWith, withThoseBehind } from '../rules/ties.ts'
 import { areInConflict } from '../rules/units.ts'
 import { onCallOn } from './on-call.ts'
 import { isAtRest, isStarting, isStartingOrStopping, isUnusable } from './shown-units.ts'
@@ -48,7 +48,9 @@ export function* pendingOn(known: KnownOfUnits, id: MachineId): Generator<string
   const hasRival = (unit: Unit): boolean => leftRunning.some((other) => areInConflict(unit, other))
   const all = Array.from(units.values(), ({ unit }) => unit)
   const restarting = all.filter(({ name }) => shown?.get(name)?.sub === 'auto-restart')
-  const behindRestart = withThoseBehind(restarting, all)
+  let heldUp: ReadonlySet<Unit> | undefined
+  const isHeldUp = (unit: Unit): boolean =>
+    (heldUp ??= withThoseBehind([...restarting, ...orderedInCircles(all)], all)).has(unit)
   for (const wanted of units.values()) {
     const { name } = wanted.unit
     const lacks = !hasAllItNeeds(wanted.unit, (other) =>
@@ -58,7 +60,7 @@ export function* pendingOn(known: KnownOfUnits, id: MachineId): Generator<string
       isCalled: called.has(name) || timed.has(name),
       lacks,
       isKeptOut: leftRunning.length > 0 && startedWith(wanted.unit, (other) => units.get(other)?.unit).some(hasRival),
-      isBehindRestart: behindRestart.has(wanted.unit),
+      isHeldUp,
       mayWait: tiesOf(wanted.unit).starts.some((other) => isStarting(shown?.get(other))),
     })
     if (why !== undefined) yield why
@@ -90,8 +92,8 @@ interface Circumstances {
   readonly lacks: boolean
   /** It, or one that is started with it, conflicts with a unit that cannot be read, and so is left running. */
   readonly isKeptOut: boolean
-  /** It, or one that is ordered before it, waits out its `RestartSec=`, which no order cuts short. */
-  readonly isBehindRestart: boolean
+  /** It, or one that is ordered before it, waits out its `RestartSec=`, which no order cuts short, or is ordered in a circle. */
+  readonly isHeldUp: (unit: Unit) => boolean
   /** One that is started with it is still starting. Meanwhile it is shown as it was before, also as failed. */
   readonly mayWait: boolean
 }
@@ -101,7 +103,7 @@ function pendingFor(
   { unit, targetState }: DesiredUnit,
   id: MachineId,
   state: Shown | undefined,
-  { isCalled, lacks, isKeptOut, isBehindRestart, mayWait }: Circumstances,
+  { isCalled, lacks, isKeptOut, isHeldUp, mayWait }: Circumstances,
 ): string | undefined {
   const { name, hash, requirements } = unit
   if (state === undefined) return `${name} is not loaded on ${id}`
@@ -120,7 +122,7 @@ function pendingFor(
       ? `${id} has not claimed ${name} again since it gave its units up`
       : undefined
   if (lacks) return undefined // systemd starts it only where the others are
-  if (isBehindRestart && isAtRest(state)) return undefined
+  if (isAtRest(state) && isHeldUp(unit)) return undefined
   if (mayWait && isAtRest(state) && records.of(id, name)?.early === true) return `${name} waits for its start on ${id}`
   if (isAtRest(state) && hasHadItsTurn(records, state) && conditionOf(unit) !== undefined) return undefined
   if (isAtRest(state) && processes.isFenced(id, name))

@@ -72,6 +72,14 @@ export const withThoseBehind = (first: readonly Unit[], all: readonly Unit[]): R
     all.filter((other) => tiesOf(other).after.includes(one.name) || tiesOf(one).before.includes(other.name)),
   )
 
+/** Those that wait for each other in a circle, in any of several. systemd may refuse their starts, or let them wait for ever. */
+export function orderedInCircles(all: readonly Unit[]): readonly Unit[] {
+  const circle = orderCircleOf(all)
+  if (circle === undefined) return []
+  const { within = [], others = [] } = Object.groupBy(all, ({ name }) => (circle.includes(name) ? 'within' : 'others'))
+  return [...within, ...orderedInCircles(others)]
+}
+
 /** The unit, and those that are there and that it has such a tie to, also in turn. */
 const reached = (first: Unit, tie: Tie, there: (name: UnitName) => Unit | undefined): readonly Unit[] => [
   ...inTurn([first], (unit) => tiesOf(unit)[tie].flatMap((name) => there(name) ?? [])),
