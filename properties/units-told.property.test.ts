@@ -8,11 +8,13 @@ import { presencesOf } from '../src/reporting/presence.ts'
 import { servicesOf, serviceWords } from '../src/reporting/services.ts'
 import { gapsOf } from '../src/reporting/unit-gaps.ts'
 import { unitLives } from '../src/reporting/unit-lives.ts'
+import { unitNotes } from '../src/reporting/unit-notes.ts'
 import { unitPlaces, unitsSummary } from '../src/reporting/units-summary.ts'
 import { cluster } from '../src/schedule/arbitrary.ts'
 import { fleetTimes } from '../src/schedule/fleet-arbitrary.ts'
 import type { Step } from '../src/schedule/schedule.ts'
 import { simWorld } from '../src/worlds/sim/sim-world.ts'
+import { brought, order, tried } from './units-said-fixture.ts'
 
 const topology = { machines: cluster({ both: 1 }).machines.map((each) => ({ ...each, fleet: { metadata: {} } })) }
 const JOB = '[Service]\nType=oneshot\nExecStart=/usr/bin/sleep 1\n'
@@ -60,3 +62,16 @@ test.each([
 ])('%s is', (_, file) =>
   expect(told('a.service', file)).toMatchObject({ where: 'nowhere: a.service', isMissedAtEnd: true }),
 )
+
+test.each([
+  ['has not elapsed', 'OnCalendar=yearly', 'nothing started backup.service in this run'],
+  ['has elapsed', 'OnActiveSec=1', undefined],
+])('a pass says whether it has tried the job of a timer that %s', (_, when, says) => {
+  const { judgement, recording } = tried([
+    brought('load-unit', 'backup.service', [JOB]),
+    brought('start-unit', 'backup.timer', ['[Timer]', when, '[X-Fleet]', 'MachineOf=backup.service']),
+    order('start-unit', 'backup.timer', 20_000),
+  ])
+  expect(judgement.verdict).toBe('holds')
+  expect(unitNotes(recording.events).find(({ about }) => about === 'only loaded')?.says).toBe(says)
+})

@@ -1,5 +1,5 @@
 // What else a report says of the units of a run, a line for each: how long they were there, how soon after reboots, what was
-// assumed of them, why some failed, and why some had no place.
+// assumed of them, why some failed, why some had no place, and which ones nothing started.
 
 import type { Event, EventOf } from '../history/event.ts'
 import { assumptionWords } from './fleet-words.ts'
@@ -11,7 +11,7 @@ import { count } from './time-words.ts'
 const MOST = 6
 
 export interface UnitNote {
-  readonly about: 'services' | 'back after reboots' | 'assumed' | 'failed' | 'no place'
+  readonly about: 'services' | 'back after reboots' | 'assumed' | 'failed' | 'no place' | 'only loaded'
   readonly says: string
 }
 
@@ -24,6 +24,7 @@ export function unitNotes(events: readonly Event[]): readonly UnitNote[] {
     { about: 'assumed', says: listed(assumptionsOf(events)) },
     { about: 'failed', says: listed(failuresOf(events)) },
     { about: 'no place', says: listed(withoutPlaceIn(events)) },
+    { about: 'only loaded', says: neverStartedIn(events) },
   ]
   return notes.filter(({ says }) => says !== '')
 }
@@ -53,6 +54,23 @@ function withoutPlaceIn(events: readonly Event[]): readonly string[] {
   }
   return [...reasons].map(([unit, why]) => `${unit} (${why})`)
 }
+
+/** A pass says nothing of these, such as the job of a timer that has not elapsed. */
+function neverStartedIn(events: readonly Event[]): string {
+  const [loaded, started] = [new Set<string>(), new Set<string>()]
+  for (const event of events) {
+    if (event.kind === 'unit.asked' && event.targetState === 'loaded') loaded.add(event.unit)
+    else if (tellsOfAStart(event)) started.add(event.unit)
+  }
+  const idle = [...loaded.difference(started)]
+  return idle.length === 0 ? '' : `nothing started ${names(idle)} in this run`
+}
+
+const tellsOfAStart = (event: Event): event is EventOf<'unit.asked' | 'unit.state' | 'unit.up' | 'unit.failed'> =>
+  event.kind === 'unit.up' ||
+  event.kind === 'unit.failed' ||
+  (event.kind === 'unit.asked' && event.targetState === 'launched') ||
+  (event.kind === 'unit.state' && event.active !== 'inactive')
 
 /** The last failure of each unit. */
 function failuresOf(events: readonly Event[]): readonly string[] {

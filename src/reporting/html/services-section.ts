@@ -20,7 +20,7 @@ export function servicesPart(events: readonly Event[], end: number): VNode | nul
   const presences = presencesOf(events)
   const services = servicesOf(presences, end)
   const returns = returnsOf(events, presences)
-  const notes = unitNotes(events).filter(({ about }) => about === 'assumed' || about === 'failed')
+  const notes = unitNotes(events).filter(({ about }) => ['assumed', 'failed', 'only loaded'].includes(about))
   if (services.length + returns.length + notes.length === 0) return null
   return el(
     'div',
