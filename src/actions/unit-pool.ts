@@ -1,7 +1,8 @@
 // Which units a schedule draws from: those of units-arbitrary.ts, which get into each other's way on purpose, or a person's own.
 
 import fc from 'fast-check'
-import { jobOf, tiesOf } from '../fleet/manager/read/ties.ts'
+import { Settings } from '../fleet/manager/read/settings.ts'
+import { handlersOf, isOneshot, jobOf, tiesOf } from '../fleet/manager/read/ties.ts'
 import { requirementsOf } from '../fleet/x-fleet/index.ts'
 import { nameInfo } from '../fleet/unit-file/names.ts'
 import { parseTypedUnitFile } from '../fleet/unit-file/typed.ts'
@@ -51,7 +52,7 @@ export interface OwnUnits {
   readonly files: readonly DrawnUnit[]
   /** Those of which nobody expects that they run. */
   readonly needNotRun: readonly string[]
-  /** Those that their owner only loads, and leaves to a timer or a path. */
+  /** Those that their owner only loads, and leaves to a timer, a path or another unit. */
   readonly triggered: readonly string[]
 }
 
@@ -193,6 +194,18 @@ export const needsOf = ({ name, text }: DrawnUnit): readonly string[] =>
 /** The unit that it starts, if it is a timer or a path. */
 export const triggeredOf = ({ name, text }: DrawnUnit): string | undefined =>
   jobOf({ name, options: parseTypedUnitFile(text) })
+
+/** The units that it has started only when something happens: a timer's job, and those of `OnFailure=` and `OnSuccess=`. */
+export function calledBy({ name, text }: DrawnUnit): readonly string[] {
+  const unit = { name, options: parseTypedUnitFile(text) }
+  return [jobOf(unit) ?? [], handlersOf(unit)].flat()
+}
+
+/** Whether it does its work, and is inactive again. */
+export function runsOnce({ name, text }: DrawnUnit): boolean {
+  const options = parseTypedUnitFile(text)
+  return isOneshot({ name, options }) && new Settings(options).flag('Service', 'RemainAfterExit') !== true
+}
 
 /** The units that have to be on its machine (`MachineOf`). */
 export const peersOf = ({ name, text }: DrawnUnit): readonly string[] =>

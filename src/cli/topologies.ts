@@ -35,7 +35,7 @@ export interface OwnCluster extends Omit<Partial<Setting>, 'topology'> {
   readonly unitFiles?: readonly DrawnUnit[] | undefined
   /** Those of them that its steps do not start, or do not expect to run. */
   readonly needNotRun?: readonly string[] | undefined
-  /** Those that are left to a timer or a path. */
+  /** Those that are left to a timer, a path or another unit. */
   readonly triggered?: readonly string[] | undefined
 }
 

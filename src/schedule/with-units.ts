@@ -4,7 +4,7 @@ import { instancesOf, templateOf } from '../actions/unit-pool.ts'
 import type { DrawnUnit } from '../actions/units-arbitrary.ts'
 import { firstFleetOf } from '../machine/topology.ts'
 import type { Schedule, Step } from './schedule.ts'
-import { triggeredAmong } from './triggered-units.ts'
+import { triggeredAmong, withCalledInstances } from './triggered-units.ts'
 
 /** Where no step and no file names an instance of a template, it has these many. */
 const INSTANCES = 2
@@ -69,8 +69,8 @@ function withInstances(files: readonly DrawnUnit[], { steps }: Schedule): readon
 }
 
 /**
- * The units that it brings, with those of them that its steps do not start, or do not expect to run, and those that it leaves to a timer
- * or a path. Empty lists are left out.
+ * The units that it brings, with those of them that its steps do not start, or do not expect to run, and those that it leaves to other
+ * units. Empty lists are left out.
  */
 export function unitsBrought(schedule: Schedule): {
   readonly unitFiles?: readonly DrawnUnit[]
@@ -90,8 +90,9 @@ export function unitsBrought(schedule: Schedule): {
   }
 }
 
-/** The same of a folder, where no step says anything: all are to run, and what a timer or a path starts is left to it. */
-export function unitsOfFolder(unitFiles: readonly DrawnUnit[]) {
+/** The same of a folder, where no step says anything: all are to run, but for what others start when something happens. */
+export function unitsOfFolder(files: readonly DrawnUnit[]) {
+  const unitFiles = withCalledInstances(files)
   const triggered = triggeredAmong(unitFiles)
   return { unitFiles, needNotRun: undefined, triggered: triggered.length > 0 ? triggered : undefined }
 }

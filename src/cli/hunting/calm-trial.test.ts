@@ -100,3 +100,16 @@ test('a unit that keeps rebooting its machines is not said to have no place', ()
   const text = '[Service]\nType=oneshot\nExecStart=/usr/bin/systemctl reboot\n[X-Fleet]\nGlobal=true\n'
   expect(notRunning({ unitFiles: [{ name: 'reboot.service', text }] })).toBeUndefined()
 })
+
+test.each([
+  ['OnFailure', /^no other unit starts after\.service$/],
+  ['OnSuccess', /^after\.service failed .*false exited with 1/],
+])('a unit that %s= names is left to that, and named where it has not run', (setting, why) => {
+  const job = (command: string) => `[Service]\nType=oneshot\nExecStart=${command}\n[X-Fleet]\nGlobal=true\n`
+  const folder = unitsOfFolder([
+    { name: 'first.service', text: `[Unit]\n${setting}=after.service\n${job('/usr/bin/sleep 1')}` },
+    { name: 'after.service', text: job('/usr/bin/false') },
+  ])
+  expect(notRunning(folder)).toEqual({ why: expect.stringMatching(why), isAll: false })
+  expect(idleTrial(folder, (schedule) => runTrialNow(simWorld, schedule, reference))).toBeUndefined()
+})

@@ -1,10 +1,11 @@
 // Of a hunt with one's own units: do they run at all, and again after a power cut? Schedules in which one does not are undecided, and
 // those that do not start it hold, which would be the hunt's verdict.
 
-import { instancesOf, ownUnits } from '../../actions/unit-pool.ts'
+import { instancesOf, ownUnits, triggeredOf } from '../../actions/unit-pool.ts'
 import type { DrawnUnit } from '../../actions/units-arbitrary.ts'
 import type { HuntOptions } from '../../harness/hunt.ts'
 import { runTrialNow, type Tried } from '../../harness/trial.ts'
+import { ranFrom } from '../../invariants/fleet/has-run.ts'
 import { everyUnitOf } from '../../invariants/fleet/registry-history.ts'
 import { steadyState } from '../../invariants/fleet/steady-state.ts'
 import { whyNotRun } from '../../invariants/fleet/why-not-run.ts'
@@ -18,7 +19,7 @@ import { cluster } from '../../schedule/arbitrary.ts'
 import { inZones, withFleetTimesIfNeeded } from '../../schedule/fleet-arbitrary.ts'
 import type { Schedule, Step } from '../../schedule/schedule.ts'
 import { isAmong, leftToTriggers } from '../../schedule/triggered-units.ts'
-import { withUnits } from '../../schedule/with-units.ts'
+import { unitsOf, withUnits } from '../../schedule/with-units.ts'
 import { simWorld } from '../../worlds/sim/sim-world.ts'
 import type { OwnCluster } from '../topologies.ts'
 
@@ -65,13 +66,13 @@ function calmTrial<Run extends Tried>(own: Given, play: (schedule: Schedule) => 
 
 /** A run ends long before most timers elapse, so their jobs are started by hand once all else is up. Without any it is the calm one. */
 function jobsTrial<Run extends Tried>(calm: Run, own: Given, play: (schedule: Schedule) => Run): Run {
-  const {
-    schedule,
-    recording: { endedAt: at },
-  } = calm
+  const { schedule, recording } = calm
   const { tuning, steps } = schedule
+  const [jobs, at] = [new Set(unitsOf(schedule).map(triggeredOf)), recording.endedAt]
   const starts = steps.flatMap((step): Step | readonly Step[] =>
-    step.do === 'load-unit' ? { when: { at }, do: 'start-unit', machine: step.machine, unit: step.unit } : [],
+    step.do === 'load-unit' && jobs.has(step.unit)
+      ? { when: { at }, do: 'start-unit', machine: step.machine, unit: step.unit }
+      : [],
   )
   if (starts.length === 0 || whyIdle(calm) !== undefined) return calm
   const stormMs = at + tuning.callTimeoutMs
@@ -120,7 +121,9 @@ export function notRunning(own: Partial<OwnCluster>): NotRunning | undefined {
   const tried = jobsTrial(calm, own, onTheReference)
   const view = viewOf(tried.schedule, tried.recording.events)
   const why = whyIdle(tried) ?? withoutPlace(view, own.needNotRun)
-  return why === undefined ? undefined : { why, isAll: eventsOf(view, 'unit.up').length === 0 }
+  if (why !== undefined) return { why, isAll: eventsOf(view, 'unit.up').length === 0 }
+  const uncalled = notCalled(view, own.triggered)
+  return uncalled === undefined ? undefined : { why: uncalled, isAll: false }
 }
 
 /** The promise excuses such a unit as long as others run. One that has run had a place, though it may have taken that down. */
@@ -128,4 +131,14 @@ function withoutPlace(view: View, needNotRun: readonly string[] = []): string | 
   const excused = new Set([...needNotRun, ...eventsOf(view, 'unit.up').map(({ unit }) => unit)])
   const unit = everyUnitOf(view).find(({ name }) => !excused.has(name) && isUnplaceable(view, name))?.name
   return unit && `${unit} ${whyNotRun(view, unit)}`
+}
+
+/** The promise says nothing of a unit that is only loaded. */
+function notCalled(view: View, triggered: readonly string[] = []): string | undefined {
+  const idle = everyUnitOf(view).filter((unit) => isAmong(triggered, unit.name) && ranFrom(view, unit) === undefined)
+  const failed = eventsOf(view, 'unit.failed').find(({ unit }) => idle.some(({ name }) => name === unit))?.unit
+  if (failed !== undefined) return `${failed} ${whyNotRun(view, failed)}`
+  const up = new Set(eventsOf(view, 'unit.up').map(({ unit }) => unit))
+  const names = idle.map(({ name }) => name).filter((name) => !up.has(name))
+  return names.length === 0 ? undefined : `no other unit starts ${names.join(', ')}`
 }

@@ -46,7 +46,7 @@ export interface HuntJob extends Omit<HuntOptions, Here | 'maxRuns'> {
   readonly unitFiles?: readonly DrawnUnit[] | undefined
   /** Those of them of which nobody expects that they run. */
   readonly needNotRun?: readonly string[] | undefined
-  /** Those that are left to a timer or a path. */
+  /** Those that are left to a timer, a path or another unit. */
   readonly triggered?: readonly string[] | undefined
   /** Goes on after a find, until it is quiet for long. Absent: the first find ends the hunt. */
   readonly quiet?: Quiet | undefined

@@ -9,7 +9,7 @@ import { Spans } from '../history/spans.ts'
 import { timelinesOf } from '../history/timelines.ts'
 import type { Reboot, View } from '../history/view.ts'
 import { hasItsMetadata } from '../rules/units.ts'
-import { jobOf } from '../../fleet/manager/read/ties.ts'
+import { isOneshot, jobOf } from '../../fleet/manager/read/ties.ts'
 import { type ActiveTime, activeTimesOf } from './active-times.ts'
 import { byFleetId, failedOn, fencedOf, offOf, placeByFleetId, placeOf, statesOn } from './by-subject.ts'
 import { isOwnEnd } from './copies.ts'
@@ -62,9 +62,6 @@ export function failedLast(view: View, unit: Unit, { machine, since }: Stay): bo
   if (last !== undefined && !isOwnEnd(last)) return false
   return ranFrom(view, unit, { machine, since: failed.at + 1 }) === undefined
 }
-
-const isOneshot = ({ options }: Unit): boolean =>
-  options.some(({ name, value }) => name === 'Type' && value === 'oneshot')
 
 /** It is meant to end: a oneshot, or what a timer or a path starts. */
 export const isJob = (view: View, unit: Unit): boolean => isOneshot(unit) || isTriggered(view, unit)

@@ -70,5 +70,14 @@ export const triggeredBy = ({ name, options }: Written): UnitName | undefined =>
 export const jobOf = (unit: Written): UnitName | undefined =>
   unit.name.endsWith('.socket') ? undefined : triggeredBy(unit)
 
+/** The units that systemd starts when this one has failed, or has ended well. */
+export function handlersOf({ name, options }: Written): readonly UnitName[] {
+  const { onFailure = [], onSuccess = [] } = readRelations(name, new Settings(options), specifiersOf(name, {})) ?? {}
+  return [...onFailure, ...onSuccess]
+}
+
+export const isOneshot = ({ options }: Written): boolean =>
+  options.some(({ name, value }) => name === 'Type' && value === 'oneshot')
+
 /** Whether it is a socket that needs no service. */
 export const acceptsItself = ({ name, options }: Written): boolean => readAccepts(name, new Settings(options))
