@@ -54,7 +54,8 @@ export function withoutDutyAlone(schedule: Schedule, own: Own): Schedule {
   const subjects = (...kinds: readonly Step['do'][]): ReadonlySet<string> =>
     new Set(schedule.steps.flatMap((step) => ('unit' in step && kinds.includes(step.do) ? step.unit : [])))
   const [loaded, taken] = [subjects('start-unit', 'load-unit'), subjects('unload-unit', 'destroy-unit')]
-  const needs = unitsOf(schedule).map((unit) => {
+  const units = unitsOf(schedule)
+  const needs = units.map((unit) => {
     // what is required and has no file is the machine's own, as docker.service is
     const others = [...peersOf(unit), ...needsOf(unit).filter((other) => textOf(files, other) !== undefined)]
     return { name: unit.name, others }
@@ -63,10 +64,8 @@ export function withoutDutyAlone(schedule: Schedule, own: Own): Schedule {
     needs.flatMap(({ name, others }) => (others.some(isMeant) ? name : []))
   const alone = new Set(needing((other) => !loaded.has(other) || taken.has(other)))
   for (const name of alone) for (const next of needing((other) => other === name)) alone.add(next)
-  const timed = unitsOf(schedule).filter(
-    (unit) => isAmong(triggered, unit.name) || leftTo(unit, triggered) !== undefined,
-  )
-  const brought = new Set(unitsOf(schedule).map(({ name }) => name))
+  const timed = units.filter((unit) => isAmong(triggered, unit.name) || leftTo(unit, triggered) !== undefined)
+  const brought = new Set(units.map(({ name }) => name))
   const withoutFile = subjects('start-unit').difference(brought)
   return excusing(schedule, new Set([...alone, ...timed.map(({ name }) => name), ...withoutFile]))
 }

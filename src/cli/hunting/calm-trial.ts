@@ -3,6 +3,7 @@
 
 import { instancesOf, ownUnits, triggeredOf } from '../../actions/unit-pool.ts'
 import type { DrawnUnit } from '../../actions/units-arbitrary.ts'
+import { followedBy } from '../../harness/at-work.ts'
 import type { HuntOptions } from '../../harness/hunt.ts'
 import { runTrialNow, type Tried } from '../../harness/trial.ts'
 import { ranFrom } from '../../invariants/fleet/has-run.ts'
@@ -17,7 +18,7 @@ import { firstFleetOf, type Topology } from '../../machine/topology.ts'
 import { REALISTIC } from '../../machine/tuning.ts'
 import { cluster } from '../../schedule/arbitrary.ts'
 import { inZones, withFleetTimesIfNeeded } from '../../schedule/fleet-arbitrary.ts'
-import type { Schedule, Step } from '../../schedule/schedule.ts'
+import type { Operation, Schedule } from '../../schedule/schedule.ts'
 import { isAmong, leftToTriggers } from '../../schedule/triggered-units.ts'
 import { unitsOf, withUnits } from '../../schedule/with-units.ts'
 import { simWorld } from '../../worlds/sim/sim-world.ts'
@@ -50,10 +51,10 @@ export function idleTrial<Run extends Tried>(own: Given, play: (schedule: Schedu
 
 /** All at once, so that no unit can go elsewhere: each begins again among what it has left behind. */
 function withPowerCut({ schedule, recording: { endedAt: at } }: Tried): Schedule {
-  const { topology, tuning, steps } = schedule
+  const { topology, tuning } = schedule
   const forMs = tuning.callTimeoutMs
-  const cuts = firstFleetOf(topology).map((machine): Step => ({ when: { at }, do: 'power-cut', machine, forMs }))
-  return { ...schedule, tuning: { ...tuning, stormMs: at + 2 * forMs }, steps: [...steps, ...cuts] }
+  const cuts = firstFleetOf(topology).map((machine): Operation => ({ do: 'power-cut', machine, forMs }))
+  return followedBy({ ...schedule, tuning: { ...tuning, stormMs: at + 2 * forMs } }, at, cuts)
 }
 
 const named = ({ name }: Given, what: string): string => (name === undefined ? what : `${name.slice(0, 100)}-${what}`)
@@ -69,17 +70,18 @@ function jobsTrial<Run extends Tried>(calm: Run, own: Given, play: (schedule: Sc
   const { schedule, recording } = calm
   const { tuning, steps } = schedule
   const [jobs, at] = [new Set(unitsOf(schedule).map(triggeredOf)), recording.endedAt]
-  const starts = steps.flatMap((step): Step | readonly Step[] =>
+  const starts = steps.flatMap((step): readonly Operation[] =>
     step.do === 'load-unit' && jobs.has(step.unit)
-      ? { when: { at }, do: 'start-unit', machine: step.machine, unit: step.unit }
+      ? [{ do: 'start-unit', machine: step.machine, unit: step.unit }]
       : [],
   )
   if (starts.length === 0 || whyIdle(calm) !== undefined) return calm
-  const stormMs = at + tuning.callTimeoutMs
-  return patiently(
-    { ...schedule, name: named(own, 'jobs-by-hand'), tuning: { ...tuning, stormMs }, steps: [...steps, ...starts] },
-    play,
-  )
+  const longer = {
+    ...schedule,
+    name: named(own, 'jobs-by-hand'),
+    tuning: { ...tuning, stormMs: at + tuning.callTimeoutMs },
+  }
+  return patiently(followedBy(longer, at, starts), play)
 }
 
 function patiently<Run extends Tried>(calm: Schedule, play: (schedule: Schedule) => Run): Run {
