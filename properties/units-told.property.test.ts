@@ -1,6 +1,6 @@
 // Not every unit that is well has a process: what a run's summary says of timers, mounts and jobs.
 
-import { expect, test } from '@jest/globals'
+import { describe, expect, test } from '@jest/globals'
 import { runTrialNow } from '../src/harness/trial.ts'
 import { reference } from '../src/machine/reference.ts'
 import { QUICK } from '../src/machine/tuning.ts'
@@ -14,7 +14,7 @@ import { cluster } from '../src/schedule/arbitrary.ts'
 import { fleetTimes } from '../src/schedule/fleet-arbitrary.ts'
 import type { Step } from '../src/schedule/schedule.ts'
 import { simWorld } from '../src/worlds/sim/sim-world.ts'
-import { brought, order, tried } from './units-said-fixture.ts'
+import { APP, brought, order, start, tried } from './units-said-fixture.ts'
 
 const topology = { machines: cluster({ both: 1 }).machines.map((each) => ({ ...each, fleet: { metadata: {} } })) }
 const JOB = '[Service]\nType=oneshot\nExecStart=/usr/bin/sleep 1\n'
@@ -74,4 +74,48 @@ test.each([
   ])
   expect(judgement.verdict).toBe('holds')
   expect(unitNotes(recording.events).find(({ about }) => about === 'only loaded')?.says).toBe(says)
+})
+
+describe('a global unit counts on each of its machines', () => {
+  const GLOBAL = ['[X-Fleet]', 'Global=true']
+  const everywhere = start('proxy.service', APP, ...GLOBAL)
+  // it has the port on one machine before the global one comes
+  const inTheWay = [start('web.service', APP), { ...everywhere, when: { at: 20_000 } }]
+
+  function onThree(steps: readonly object[]) {
+    const { events } = tried(steps, 3).recording
+    const services = unitNotes(events).find(({ about }) => about === 'services')?.says
+    return { summary: unitsSummary(events), services }
+  }
+
+  test('where it answers on all', () =>
+    expect(onThree([everywhere, { when: { at: 60_000 }, do: 'wait' }])).toEqual({
+      summary: '1 of 1 unit that is to run does',
+      services: 'proxy.service: 3 of 3 answered all the time',
+    }))
+
+  test('where one of them reboots', () =>
+    expect(onThree([everywhere, { when: { at: 100_000 }, do: 'operator-reboot', machine: 'app-2' }])).toEqual({
+      summary: '1 of 1 unit that is to run does',
+      services: expect.stringMatching(/^proxy.service: 3 of 3 answered \d\d(\.\d)? % of the time, never fewer than 2$/),
+    }))
+
+  test('where it fails on one', () =>
+    expect(onThree(inTheWay)).toEqual({
+      summary: expect.stringMatching(/^1 of 2 units that are to run does; proxy.service does not on app-\d$/),
+      services: expect.stringMatching(/^proxy.service: at most 2 of 3 answered; web.service: 1 of 1/),
+    }))
+
+  test('but not on one that has left the cluster', () =>
+    expect(onThree([everywhere, { when: { at: 100_000 }, do: 'remove-machine', machine: 'app-2' }]).summary).toBe(
+      '1 of 1 unit that is to run does',
+    ))
+
+  test('a job is done only when it is on all', () => {
+    const job = (command: string) => start('job.service', 'Type=oneshot', `ExecStart=${command}`, ...GLOBAL)
+    expect(onThree([job('/usr/bin/sleep 1')]).summary).toBe('no unit is to run; job.service is done')
+    expect(onThree([job('/bin/sh -c "test %H != app-2"')]).summary).toBe(
+      '0 of 1 unit that is to run do; job.service does not on app-2',
+    )
+  })
 })

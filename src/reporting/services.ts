@@ -5,7 +5,7 @@ import { Spans } from '../invariants/history/spans.ts'
 import { Timeline } from '../invariants/history/timeline.ts'
 import { type Presence, serviceOf, type AvailableSpan } from './presence.ts'
 import { clock, count, spell } from './time-words.ts'
-import { gapsIn, joined } from './unit-gaps.ts'
+import { gapsIn, joined, type Stretch as Time } from './unit-gaps.ts'
 
 export interface Service {
   /** A unit, or the template of its instances. */
@@ -39,7 +39,7 @@ export function servicesOf(presences: readonly Presence[], end: number): readonl
     name,
     answers: instances.some(({ answers }) => answers),
     stuck: instances.some((each) => each.there.length > 0 && spansOf(each).length === 0),
-    ...timesOf(instances, end),
+    ...timesOf(instances.flatMap((instance) => dutiesOf(instance, end))),
   }))
 }
 
@@ -47,8 +47,27 @@ export function servicesOf(presences: readonly Presence[], end: number): readonl
 const spansOf = ({ life, answers, there }: Presence): readonly AvailableSpan[] =>
   answers ? there : there.flatMap((copy) => life.silences.without(copy))
 
-function timesOf(instances: readonly Presence[], end: number): Pick<Service, 'wanted' | 'most' | 'wasAway' | 'since'> {
-  const stretches = stretchesOf(instances, end)
+/** When one instance was to run, and when of that it was not there. */
+type Duty = Readonly<Record<keyof Change, readonly Time[]>>
+
+/** A global unit is an instance on each machine that has it. */
+function dutiesOf(presence: Presence, end: number): readonly Duty[] {
+  const { life } = presence
+  const [launched, spans] = [joined(life.wanted, end), spansOf(presence)]
+  const duty = (wanted: readonly Time[], there: readonly AvailableSpan[] = []): Duty => ({
+    wanted,
+    missing: gapsIn(wanted, joined(there, end), end),
+  })
+  if (!life.isGlobal || life.homes.stays.length === 0) return [duty(launched, spans)]
+  const there = Map.groupBy(spans, ({ machine }) => machine)
+  return [...Map.groupBy(life.homes.stays, ({ machine }) => machine)].map(([machine, stays]) => {
+    const elsewhere = gapsIn(launched, joined(stays, end), end)
+    return duty(gapsIn(launched, elsewhere, end), there.get(machine))
+  })
+}
+
+function timesOf(duties: readonly Duty[]): Pick<Service, 'wanted' | 'most' | 'wasAway' | 'since'> {
+  const stretches = stretchesOf(duties)
   const since = sinceAllWereThere(stretches)
   return {
     wanted: stretches.reduce((most, { wanted }) => Math.max(most, wanted), 0),
@@ -84,10 +103,10 @@ const isWhole = ({ wanted, there }: Stretch): boolean => there === wanted
 
 const lengthOf = (stretches: readonly Stretch[]): number => stretches.reduce((sum, { from, to }) => sum + to - from, 0)
 
-function stretchesOf(instances: readonly Presence[], end: number): readonly Stretch[] {
+function stretchesOf(duties: readonly Duty[]): readonly Stretch[] {
   const stretches: Stretch[] = []
   let [from, wanted, there] = [0, 0, 0]
-  for (const [to, change] of changesOf(instances, end)) {
+  for (const [to, change] of changesOf(duties)) {
     const most = Math.max(there, stretches.at(-1)?.most ?? 0)
     if (to > from && wanted > 0) stretches.push({ from, to, wanted, there, most })
     wanted += change.wanted
@@ -103,18 +122,16 @@ interface Change {
 }
 
 /** By time, how many more are to run from then on, and how many more of those are not there. */
-function changesOf(instances: readonly Presence[], end: number): readonly (readonly [number, Change])[] {
+function changesOf(duties: readonly Duty[]): readonly (readonly [number, Change])[] {
   const changes = new Map<number, Change>()
   const add = (at: number, field: keyof Change, by: number): void => {
     const change = changes.get(at) ?? { wanted: 0, missing: 0 }
     change[field] += by
     changes.set(at, change)
   }
-  for (const instance of instances) {
-    const wanted = joined(instance.life.wanted, end)
-    const spans = { wanted, missing: gapsIn(wanted, joined(spansOf(instance), end), end) }
+  for (const duty of duties) {
     for (const field of ['wanted', 'missing'] as const) {
-      for (const { from, to } of spans[field]) {
+      for (const { from, to } of duty[field]) {
         add(from, field, 1)
         add(to, field, -1)
       }

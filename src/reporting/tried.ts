@@ -78,7 +78,9 @@ function unitWords({ events }: RunResult): string | undefined {
   const wanted = atEnd.length > 0 ? atEnd : presences
   if (wanted.length === 0) return undefined
   const there = wanted.filter(({ life, there: spans }) =>
-    atEnd.length > 0 && !life.isDone ? spans.some(({ to }) => to === undefined) : spans.length > 0,
+    atEnd.length > 0 && !life.isDone
+      ? life.missedOn.length === 0 && spans.some(({ to }) => to === undefined)
+      : spans.length > 0,
   )
   const away = servicesOf(wanted, events.at(-1)?.at ?? 0).filter(({ wasAway }) => wasAway)
   const [first] = away

@@ -3,8 +3,10 @@
 
 import { JOBS, type JobPart, STATES } from '../fleet/registry/keys.ts'
 import { parseKey } from '../fleet/registry/parse-key.ts'
+import { RegistryReplay } from '../fleet/registry/replay.ts'
 import type { Event, EventOf, MachineId } from '../history/event.ts'
 import { machineOf } from './sources.ts'
+import { Homes } from './unit-homes.ts'
 import { Silences } from './unit-silences.ts'
 
 /** Times in milliseconds; without `to`: until the history ends. `index`: place of the event that began it. */
@@ -40,6 +42,9 @@ export type EngineWord = EventOf<'unit.placed' | 'unit.displaced' | 'unit.unplac
 
 export interface UnitLife {
   readonly name: string
+  /** By the last file that it had. */
+  readonly isGlobal: boolean
+  readonly homes: Pick<Homes, 'stays'>
   readonly copies: readonly CopyRun[]
   readonly silences: Pick<Silences, 'without'>
   readonly changing: readonly Changing[]
@@ -51,6 +56,8 @@ export interface UnitLife {
   readonly destroyed: (Lasting & { readonly revision: number }) | undefined
   /** It is a job that has done its work since it was last started, and is not meant to go on. */
   readonly isDone: boolean
+  /** Of a global unit: the machines that have it in the end, and on which it neither runs nor is done. */
+  readonly missedOn: readonly MachineId[]
   /** What an agent could not do with it, the last time. */
   readonly trouble: { readonly word: EventOf<'unit.task-failed'>; readonly index: number } | undefined
   /** The engine's words, oldest first, with their places in the history. */
@@ -63,12 +70,14 @@ export interface UnitLife {
 export function unitLives(events: readonly Event[]): ReadonlyMap<string, UnitLife> {
   const lives = new Map<string, Life>()
   const lifeOf = (name: string): Life => lives.getOrInsertComputed(name, () => new Life(name))
+  const files = new RegistryReplay()
   events.forEach((event, index) => {
     switch (event.kind) {
       case 'store.put':
       case 'store.deleted': {
         if (!event.key.startsWith(JOBS) && !event.key.startsWith(STATES)) return
         const subject = parseKey(event.key)
+        if (subject?.kind === 'job' && subject.part === 'object' && event.kind === 'store.put') files.see(event)
         if (subject?.kind === 'job') lifeOf(subject.name).stored(subject.part, event, index)
         else if (subject?.kind === 'state') lives.get(subject.unit)?.published(subject.machine, event)
         return
@@ -94,6 +103,7 @@ export function unitLives(events: readonly Event[]): ReadonlyMap<string, UnitLif
         return
     }
   })
+  for (const [name, { unit }] of files.snapshot.jobs) lifeOf(name).isGlobal = unit?.requirements.global === true
   return new Map([...lives].sort(([a], [b]) => (a < b ? -1 : 1)))
 }
 
@@ -101,6 +111,8 @@ type Open<T extends Lasting> = T & { to?: number; how?: string; ended?: Standing
 
 class Life implements UnitLife {
   readonly name: string
+  isGlobal = false
+  readonly homes = new Homes()
   readonly copies: Open<CopyRun>[] = []
   readonly silences = new Silences()
   readonly changing: Open<Changing>[] = []
@@ -108,7 +120,7 @@ class Life implements UnitLife {
   readonly claims: Open<Standing>[] = []
   readonly wanted: Open<UnitLife['wanted'][number]>[] = []
   destroyed: UnitLife['destroyed']
-  isDone = false
+  #hasEndedWell = false
   trouble: UnitLife['trouble']
   readonly words: { readonly word: EngineWord; readonly index: number }[] = []
   readonly states = new Map<MachineId, EventOf<'unit.state'>>()
@@ -117,12 +129,24 @@ class Life implements UnitLife {
   readonly #latest = new Map<MachineId, Open<CopyRun>>()
   /** Where its start has ended well, and only its `ExecStop=` may be left to run. */
   readonly #worked = new Set<MachineId>()
+  readonly #doneOn = new Set<MachineId>()
   readonly #moving = new Map<MachineId, Open<Changing>>()
   /** By its id in the registry, the machine that has shown the unit last. */
   readonly #shownBy = new Map<MachineId, MachineId>()
 
   constructor(name: string) {
     this.name = name
+  }
+
+  get isDone(): boolean {
+    return this.#hasEndedWell && this.missedOn.length === 0
+  }
+
+  get missedOn(): readonly MachineId[] {
+    if (!this.isGlobal) return []
+    const running = new Set(this.#running.values().map(({ machine }) => machine))
+    const homes = this.homes.stays.flatMap(({ machine, to }) => (to === undefined ? [machine] : []))
+    return [...new Set(homes).difference(running).difference(this.#doneOn)].sort()
   }
 
   stored(part: JobPart, event: EventOf<'store.put' | 'store.deleted'>, index: number): void {
@@ -136,7 +160,8 @@ class Life implements UnitLife {
     } else if (part === 'target-state') {
       const launched = value === 'launched'
       if (launched === isOpen(this.wanted)) return
-      this.isDone = false
+      this.#hasEndedWell = false
+      this.#doneOn.clear()
       if (launched) this.wanted.push({ from: at, index, revision })
       else close(this.wanted, at)
     } else if (part === 'object') {
@@ -154,7 +179,8 @@ class Life implements UnitLife {
     this.copies.push(copy)
     this.#running.set(processKey(machine, process), copy)
     this.#latest.set(machine, copy)
-    this.isDone = false
+    this.#hasEndedWell = false
+    this.#doneOn.delete(machine)
   }
 
   down({ machine, process, at, how }: EventOf<'unit.down'>): void {
@@ -165,6 +191,8 @@ class Life implements UnitLife {
   off(machine: MachineId, at: number): void {
     for (const [key, copy] of this.#running) if (copy.machine === machine) this.#end(key, at, `${machine} went off`)
     this.silences.end(machine, at)
+    this.homes.off(machine, at)
+    this.#doneOn.delete(machine)
     this.states.delete(machine)
     this.#worked.delete(machine)
     this.#latest.delete(machine)
@@ -174,6 +202,8 @@ class Life implements UnitLife {
   shown(event: EventOf<'unit.state'>, index: number): void {
     const machine = machineOf(event.source)
     this.#shownBy.set(event.machine, machine)
+    if (event.load === 'not-found') this.homes.unloaded(machine, event.at)
+    else this.homes.loaded(machine, event.at)
     if (event.active === 'active' && (event.sub === 'exited' || !this.name.endsWith('.service')))
       this.#remain(machine, event.at, index)
     else this.#end(processKey(machine, NO_PROCESS), event.at, event.active)
@@ -185,8 +215,10 @@ class Life implements UnitLife {
     )
       this.#worked.add(machine)
     if (event.active === 'inactive' || event.active === 'failed') {
-      const hasWorked = this.#worked.delete(machine)
-      this.isDone ||= hasWorked && event.active === 'inactive'
+      if (this.#worked.delete(machine) && event.active === 'inactive') {
+        this.#hasEndedWell = true
+        this.#doneOn.add(machine)
+      }
       this.#latest.delete(machine)
     }
     this.states.set(machine, event)

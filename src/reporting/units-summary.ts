@@ -6,6 +6,9 @@ import { count } from './time-words.ts'
 import { type UnitLife, unitLives } from './unit-lives.ts'
 import { machinesOf, registriesOf } from './units-at-end.ts'
 
+const MOST_PLACES = 8
+const NOWHERE = 'nowhere'
+
 /** `7 of 9 units run that are to run; …`; undefined where no unit was ever heard of. */
 export function unitsSummary(events: readonly Event[]): string | undefined {
   const lives = unitLives(events)
@@ -15,23 +18,25 @@ export function unitsSummary(events: readonly Event[]): string | undefined {
   const isRunning = ({ copies }: UnitLife): boolean => copies.some(({ to }) => to === undefined)
   const done = launched.filter((life) => life.isDone && !isRunning(life)).map(({ name }) => name)
   const wanted = launched.filter((life) => !life.isDone || isRunning(life))
-  const idle = wanted.filter((life) => !isRunning(life)).map(({ name }) => name)
+  const isPartly = ({ missedOn, homes }: UnitLife): boolean =>
+    missedOn.length > 0 && missedOn.length < homes.stays.filter(({ to }) => to === undefined).length
+  const partly = wanted.filter(isPartly)
+  const idle = wanted.filter((life) => !isRunning(life) && !isPartly(life)).map(({ name }) => name)
+  const running = wanted.length - idle.length - partly.length
   const asked = new Set(wanted)
   const stray = [...lives.values()].filter((life) => isRunning(life) && !asked.has(life))
   return [
     wanted.length === 0
       ? 'no unit is to run'
-      : `${wanted.length - idle.length} of ${count(wanted.length, 'unit')} that ${wanted.length === 1 ? 'is' : 'are'} to run ${wanted.length - idle.length === 1 ? 'does' : 'do'}`,
+      : `${running} of ${count(wanted.length, 'unit')} that ${wanted.length === 1 ? 'is' : 'are'} to run ${running === 1 ? 'does' : 'do'}`,
     ...(idle.length === 0 ? [] : [`${names(idle)} ${idle.length === 1 ? 'does' : 'do'} not`]),
+    ...partly.slice(0, MOST_PLACES).map(({ name, missedOn }) => `${name} does not on ${names(missedOn)}`),
     ...(done.length === 0 ? [] : [`${names(done)} ${done.length === 1 ? 'is' : 'are'} done`]),
     ...(stray.length === 0
       ? []
       : [`${names(stray.map(({ name }) => name))} still ${stray.length === 1 ? 'runs' : 'run'}`]),
   ].join('; ')
 }
-
-const MOST_PLACES = 8
-const NOWHERE = 'nowhere'
 
 /**
  * `m0: web@2.service, agent.service; m1: agent.service; nowhere: big.service`: where copies of them run at the end, as far as
