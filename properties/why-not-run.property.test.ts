@@ -1,6 +1,6 @@
 // Of all that happened to a unit, the verdict names what kept it from running, and not what merely came last or was mended.
 
-import { expect, test } from '@jest/globals'
+import { describe, expect, test } from '@jest/globals'
 import { APP, brought, order, said, start } from './units-said-fixture.ts'
 
 const ENDS = start('web.service', 'ExecStart=/usr/bin/sleep 20', 'Restart=always')
@@ -45,3 +45,42 @@ test('and not one that was at rest then', () => {
   const bound = start('web.service', APP, '[Unit]', 'BindsTo=db.service')
   expect(said([job, db, bound, { when: { at: 150_000 }, do: 'wait' }])).toMatch(/as with a unit that it is bound to/)
 })
+
+describe('a service that polls by being started again', () => {
+  const polls = (command: string) =>
+    said([start('poll.service', `ExecStart=${command}`, 'Restart=always', 'RestartSec=45')])
+
+  test('cannot be told from one that does not stay up, and is told how it can', () =>
+    expect(polls('/usr/bin/sleep 1')).toBe(
+      'poll.service ended by itself on app-1: exited with 0 (if it is meant to, as one that polls, let its script loop, or make it a oneshot with a timer)',
+    ))
+
+  test('but not where it fails', () => expect(polls('/bin/false')).not.toContain('polls'))
+
+  test.each([
+    ['a loop', [start('poll.service', 'ExecStart=/bin/sh -c "while true; do /bin/true; sleep 45; done"')]],
+    [
+      'a timer',
+      [
+        brought('load-unit', 'poll.service', ['[Service]', 'Type=oneshot', 'ExecStart=/usr/bin/sleep 1']),
+        brought('start-unit', 'poll.timer', ['[Timer]', 'OnActiveSec=1', '[X-Fleet]', 'MachineOf=poll.service']),
+        order('start-unit', 'poll.timer', 20_000),
+      ],
+    ],
+  ])('holds with %s', (_, steps) => expect(said(steps)).toBe('holds'))
+})
+
+test.each([[[]], [['Restart=always', 'RestartSec=10']]])(
+  'a service that only detaches its container is told so: %j',
+  (more) => {
+    const clears = 'ExecStartPre=-/usr/bin/docker rm -f web'
+    expect(said([start('web.service', clears, 'ExecStart=/usr/bin/docker run -d --name web nginx', ...more)])).toBe(
+      'web.service ended by itself on app-1: exited with 0 (it only detaches the container web: systemd watches one that is run without -d, or started with -a)',
+    )
+  },
+)
+
+test('but not one that has gone on after that', () =>
+  expect(said([start('web.service', 'ExecStart=/bin/sh -c "docker run -d nginx; sleep 20"')])).toBe(
+    'web.service ended by itself on app-1: exited with 0',
+  ))

@@ -9,7 +9,7 @@ import { activeTimesOf } from './active-times.ts'
 import { failedOn, offOf, placeByFleetId, placeOf, statesOn, upsOn } from './by-subject.ts'
 import { START_MS } from './has-run.ts'
 
-const startsOn = timelinesOf('unit.detached', placeByFleetId)
+export const detachedOn = timelinesOf('unit.detached', placeByFleetId)
 const endsOn = timelinesOf('unit.detached-ended', placeByFleetId)
 
 /**
@@ -22,7 +22,7 @@ export function lostContainer(view: View, active: EventOf<'unit.state'>): string
   if (endsOn(view, place).lastUntil(Infinity) === undefined) return undefined
   const since = lastStartAfter(view, active)
   const failures = [...endsOn(view, place).between(since + 1, Infinity)].filter(({ code }) => code !== 0)
-  const startsOf = Map.groupBy(startsOn(view, place).between(since, Infinity), ({ container }) => container)
+  const startsOf = Map.groupBy(detachedOn(view, place).between(since, Infinity), ({ container }) => container)
   const lost = failures.findLast(({ container, at }) => {
     const starts = startsOf.get(container) ?? []
     const [began, last] = [starts.findLast((start) => start.at <= at), starts.at(-1)]
@@ -44,7 +44,7 @@ export function lostContainer(view: View, active: EventOf<'unit.state'>): string
 export function containerLeftDown(view: View, unit: Unit, active: EventOf<'unit.state'>): string | undefined {
   const { machine, sub, hash } = active
   const place = placeOf(active)
-  const [last, off] = [startsOn(view, place).lastUntil(Infinity), offOf(view, machine).lastUntil(Infinity)]
+  const [last, off] = [detachedOn(view, place).lastUntil(Infinity), offOf(view, machine).lastUntil(Infinity)]
   if (sub !== 'exited' || last === undefined || off === undefined || last.at > off.at) return undefined
   const hasEnded = [...endsOn(view, place).between(last.at, Infinity)].some(
     ({ container }) => container === last.container,
@@ -67,7 +67,7 @@ export function containerStoppedAtOnce(
   rests: EventOf<'unit.state'>,
 ): string | undefined {
   const place = placeOf(rests)
-  const [last, up] = [startsOn(view, place).lastUntil(Infinity), upsOn(view, place).lastUntil(Infinity)]
+  const [last, up] = [detachedOn(view, place).lastUntil(Infinity), upsOn(view, place).lastUntil(Infinity)]
   if (last === undefined || up === undefined || last.at < up.at || up.hash !== rests.hash) return undefined
   const settings = new Settings(options)
   // behind a shell it may have done its work with the container

@@ -8,6 +8,7 @@ import type { View } from '../history/view.ts'
 import { shutsOut } from '../rules/ties.ts'
 import { byFleetId, statesAt } from './by-subject.ts'
 import { isOwnEnd } from './copies.ts'
+import { earlyEndWords } from './early-ends.ts'
 import { whoMayOrder } from './for-another.ts'
 import type { Stay } from './has-run.ts'
 import { registryOf, unitOf } from './registry-history.ts'
@@ -40,7 +41,7 @@ export function whyNotRun(view: View, unit: string, stay?: Stay): string {
   const task = last('unit.task-failed', ({ task: kind }) => own === undefined || TOWARDS_A_START.has(kind))
   const begun = last('unit.state', ({ active }) => active === 'activating' || active === 'active')
   if (task && task.at >= Math.max(begun?.at ?? 0, own?.at ?? 0)) return taskWords(task, stay)
-  if (own) return `ended by itself on ${own.machine}: ${own.how}`
+  if (own) return `ended by itself on ${own.machine}: ${own.how}${earlyEndWords(view, own)}`
   if (shown?.active === 'active') return silentWords(shown.machine, unitOf(view, unit, shown.hash))
   if (ended && stay) return `was stopped on ${ended.machine}, ${stopWords(view, ended, stay)}, and not started again`
   if (ended) return `was stopped on ${ended.machine} before it had run or answered`
