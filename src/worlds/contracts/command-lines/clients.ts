@@ -6,6 +6,7 @@ import { type CommandBench, promise } from './bench.ts'
 const WRONG_VALUES = [
   ...['--stop-timeout 5s', '--health-interval 5', '-m 1x', '--cpus two', '--pids-limit many', '--add-host db'],
   ...['-w here', '-v /srv:srv', '-v /srv:/srv:rx', '-v /srv:', '-p 80:80/http'],
+  ...['-m 512', '--memory-reservation 2048', '-v srv/www:/srv'],
   ...[
     '-v ~/srv:/srv',
     '-p localhost:8081:80',
@@ -15,6 +16,17 @@ const WRONG_VALUES = [
     '--ulimit nofile',
     '--mount type=bind,src=/srv',
   ],
+]
+
+const WRONG_WORDS = [
+  ...['--pid yes', '--ipc yes', '--expose 80:80', '--tmpfs tmp', '--sysctl somaxconn=1', '--label='],
+  ...['--security-opt unconfined', '--cap-add NETADMIN', '--cap-drop NET_ADMIN,SYS_TIME', '--stop-signal TERMINATE'],
+  ...['-v a1:/', '--mount dst=srv', '--mount src=/srv,dst=/srv', '--mount type=bind,dst=/srv'],
+]
+
+const AT_ODDS = [
+  ...['-v /srv:/a -v /opt:/a', '-v /srv:/a/ --tmpfs /a', '-v /srv:/a --mount type=tmpfs,dst=/a'],
+  ...['--pid container:nobody', '--ipc container:nobody'],
 ]
 
 export function clientPromises(bench: () => CommandBench): void {
@@ -52,6 +64,21 @@ export function clientPromises(bench: () => CommandBench): void {
     const client = await on.docker('wait web')
     await on.all('0 kill web')
     expect(await client.exit).toMatchObject({ kind: 'exited', code: 0 })
+  })
+
+  promise('a word that the engine does not know is refused, and so are flags that are at odds', bench, async (on) => {
+    await on.all(
+      '0 create --rm --pid host --ipc shareable --expose 80-82/udp --tmpfs /tmp:size=1m IMAGE true',
+      '0 create --rm --cap-add net_admin --cap-add CAP_SYS_TIME --cap-drop all --stop-signal SIGRTMIN+3 IMAGE true',
+      '0 create --rm --sysctl net.core.somaxconn=1024 --security-opt no-new-privileges --stop-signal 3 IMAGE true',
+      '0 create --rm -v /srv:/a -v /srv:/a --mount type=bind,source=/tmp,target=/b,readonly IMAGE true',
+      '0 --debug --log-level=error ps',
+    )
+    for (const wrong of [...WRONG_WORDS, ...AT_ODDS]) await on.all(`125 run --rm ${wrong} IMAGE true`)
+    for (const policy of ['unless_stopped', 'Always', 'always:3', 'on-failure:often']) {
+      await on.all(`125 run --restart ${policy} IMAGE true`)
+    }
+    await on.all('125 --rm run IMAGE true')
   })
 
   promise('flags are read as they are meant, and others refused', bench, async (on) => {

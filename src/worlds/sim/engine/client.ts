@@ -65,9 +65,11 @@ export class DockerClient implements Running {
   begin(): void {
     const [name, ...own] = commandOf(this.order.argv)
     const command = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined
+    const stray = ownFlagsOf(this.order.argv).find((flag) => flag.startsWith('-') && !OWN_FLAG.test(flag))
     if (this.order.leadsToContainer && UP_TO_A_START.has(name)) this.prepare()
     try {
-      if (name === '') this.end(0) // prints its usage
+      if (stray !== undefined) this.end(125, `unknown flag: ${stray} (it belongs behind the command)`)
+      else if (name === '') this.end(0) // prints its usage
       else if (command) command(this, own, name)
       else this.end(1, `docker: '${name}' is not a docker command.`)
     } catch (error) {
@@ -137,10 +139,18 @@ const UP_TO_A_START = BEFORE_A_START.union(new Set(['run', 'start']))
 
 const WITH_VALUE = /^(?:-H|--host|-l|--log-level|--config|-c|--context|--tlscacert|--tlscert|--tlskey)$/
 
-/** The command's name and its arguments: `docker -H unix:///run/docker.sock container ls -a` is `ps -a`. */
-export function commandOf(argv: readonly string[]): readonly [name: string, ...args: string[]] {
+const OWN_FLAG = /^-(?:[DHlchv]|-(?:host|log-level|config|context|debug|help|version|tls\w*)(?:=|$))/
+
+/** The words between `docker` and its command. */
+function ownFlagsOf(argv: readonly string[]): readonly string[] {
   let i = 1
   while (argv[i]?.startsWith('-') || isVariable(argv[i] ?? '')) i += WITH_VALUE.test(argv[i] as string) ? 2 : 1
+  return argv.slice(1, i)
+}
+
+/** The command's name and its arguments: `docker -H unix:///run/docker.sock container ls -a` is `ps -a`. */
+export function commandOf(argv: readonly string[]): readonly [name: string, ...args: string[]] {
+  const i = 1 + ownFlagsOf(argv).length
   const [first = '', second = ''] = argv.slice(i)
   const group = Object.hasOwn(GROUPS, first) ? GROUPS[first] : undefined
   if (!group) return [first, ...argv.slice(i + 1)]

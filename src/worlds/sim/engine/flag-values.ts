@@ -1,15 +1,32 @@
 // The values of flags that `docker` refuses: a unit with one of them never starts. What any release since 20.10 takes is let pass.
 //
-// Source: docker-run(1).
+// Source: docker-run(1); capabilities(7).
+
+import { signalNamed } from '../../../fleet/manager/signals.ts'
 
 const WHOLE = /^[-+]?\d+$/
 const SIZE = /^\d*\.?\d+ ?[kmgtp]?i?b?$/i
+/** The engine gives no container less than 6 MB, and a number without a unit counts bytes. */
+const MEMORY = new RegExp(`(?!^[1-9]\\d{0,5}b?$)${SIZE.source}`, 'i')
 const LENGTH = /^(?:0|(?:\d*\.?\d+(?:ns|us|µs|ms|s|m|h))+)$/
 const MODE = '(?:r[ow]|[zZ]|r?(?:shared|slave|private)|nocopy|delegated|cached|consistent)'
 
+const CAPABILITIES = `
+  ALL AUDIT_CONTROL AUDIT_READ AUDIT_WRITE BLOCK_SUSPEND BPF CHECKPOINT_RESTORE CHOWN DAC_OVERRIDE DAC_READ_SEARCH FOWNER FSETID
+  IPC_LOCK IPC_OWNER KILL LEASE LINUX_IMMUTABLE MAC_ADMIN MAC_OVERRIDE MKNOD NET_ADMIN NET_BIND_SERVICE NET_BROADCAST NET_RAW
+  PERFMON SETFCAP SETGID SETPCAP SETUID SYS_ADMIN SYS_BOOT SYS_CHROOT SYS_MODULE SYS_NICE SYS_PACCT SYS_PTRACE SYS_RAWIO
+  SYS_RESOURCE SYS_TIME SYS_TTY_CONFIG SYSLOG WAKE_ALARM`
+const CAPABILITY = new RegExp(`^(?:CAP_)?(?:${CAPABILITIES.trim().split(/\s+/).join('|')})$`, 'i')
+
+/** The client also knows the other names of three of them. */
+const SIGNAL = {
+  test: (value: string) =>
+    signalNamed(value.toUpperCase()) !== undefined || /^(?:(?:SIG)?(?:CLD|IOT|POLL))?$/i.test(value),
+}
+
 export const IP_ADDRESS = /^(?:\d{1,3}(?:\.\d{1,3}){3}|\[?[\da-f.]*:[\w:.%]+\]?)$/i
 
-const FORMS: readonly (readonly [flags: string, form: RegExp, expected: string])[] = [
+const FORMS: readonly (readonly [flags: string, form: Pick<RegExp, 'test'>, expected: string])[] = [
   ['time timeout stop-timeout', WHOLE, 'a number of seconds, without a unit'],
   [
     'cpu-shares cpu-period cpu-quota health-retries oom-score-adj pids-limit memory-swappiness',
@@ -17,18 +34,32 @@ const FORMS: readonly (readonly [flags: string, form: RegExp, expected: string])
     'a whole number',
   ],
   ['cpus', /^(?:\d+\.?\d*|\.\d+|\d+\/\d+)$/, 'a number'],
-  ['memory memory-reservation shm-size', SIZE, 'a size, such as 512m'],
+  ['shm-size', SIZE, 'a size, such as 512m'],
+  ['memory memory-reservation', MEMORY, 'a size with its unit, such as 512m'],
   ['health-interval health-timeout health-start-period', LENGTH, 'a length of time with its unit, such as 5s'],
   ['add-host', /^[^:=]+[:=]./, 'a name and an address'],
   ['env', /^[^=]/, 'a name, and perhaps =value'],
   ['dns', IP_ADDRESS, 'an IP address'],
   ['ulimit', /^\w+=-?\d+(?::-?\d+)?$/, 'a name and its limit, such as nofile=1024'],
-  ['mount', /(?:^|,)"?(?:target|dst|destination)=./i, 'a target='],
+  ['mount', /(?:^|,)"?(?:target|dst|destination)=\/./i, 'a target= with an absolute path'],
+  ['tmpfs', /^\/./, 'an absolute path'],
+  ['label', /^[^=]/, 'a name, and perhaps =value'],
+  ['expose', /^\d+(?:-\d+)?(?:\/\w*)?$/, 'a port of the container alone: --publish takes two'],
+  ['pid', /^(?:host|container:.+)?$/, 'host or container:NAME'],
+  ['ipc', /^(?:none|private|shareable|host|container:.+)?$/, 'none, private, shareable, host or container:NAME'],
+  ['sysctl', /^(?:net|kernel|fs\.mqueue)\.[^=]+=/, 'a setting of the container, such as net.core.somaxconn=1024'],
+  [
+    'security-opt',
+    /^(?:no-new-privileges|writable-cgroups|disable|.+[=:].*)$/,
+    'a name and its value, such as seccomp=unconfined',
+  ],
+  ['cap-add cap-drop', CAPABILITY, 'one capability, such as NET_ADMIN'],
+  ['stop-signal', SIGNAL, 'a signal, such as SIGQUIT'],
   ['workdir', /^(?:\/|$)/, 'an absolute path'],
   [
     'volume',
-    new RegExp(`^(?!~|$)[^:]*(?::/[^:]*(?::${MODE}(?:,${MODE})*)?)?$`),
-    'source:/target without a ~, and perhaps a mode such as :ro',
+    new RegExp(`^(?!~|$|[^/.:][^:/]*/[^:]*:)[^:]*(?::/[^:]+(?::${MODE}(?:,${MODE})*)?)?$`),
+    'source:/target, from a name or a path that begins with /, and perhaps a mode such as :ro',
   ],
 ]
 

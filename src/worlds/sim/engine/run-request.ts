@@ -6,6 +6,7 @@ import type { Order } from '../programs/running.ts'
 import { isUnknown, nameIn } from '../programs/unknown.ts'
 import type { ContainerRequest, RestartPolicy } from './container.ts'
 import { checkedFlags } from './flags.ts'
+import { checkMounts } from './mounts.ts'
 import { parsePublish } from './publish.ts'
 import { imageNamed } from './replies.ts'
 
@@ -39,6 +40,8 @@ export function runRequest(args: readonly string[], { environment, unit }: Order
   const name = last('name')?.replace(/^\//, '')
   const entrypoint = last('entrypoint')
   const network = known('network') ?? known('net') ?? 'bridge'
+  checkMounts(values)
+  const sharing = [...all('pid'), ...all('ipc')].flatMap((mode) => /^container:(.+)/.exec(mode)?.[1] ?? [])
   const publishes = network === 'host' ? [] : all('publish').flatMap(parsePublish)
   return {
     container: {
@@ -54,7 +57,7 @@ export function runRequest(args: readonly string[], { environment, unit }: Order
       hasInit: on.has('init'),
       labels: all('label'),
       volumes: all('volume').flatMap((mount) => /^\w[\w.-]*(?=:)/.exec(mount) ?? []),
-      needs: [...all('volumes-from'), ...all('link')]
+      needs: [...all('volumes-from'), ...all('link'), ...sharing]
         .map((needed) => needed.replace(/:.*$/, ''))
         .filter((needed) => !isUnknown(needed)),
       healthMs: last('health-cmd') === undefined ? undefined : (spanOf(last('health-interval')) ?? HEALTH_MS),
@@ -83,7 +86,7 @@ export const signalName = (text: string): string => signalNamed(text.toUpperCase
 
 /** @throws FlagsInvalid */
 function restartPolicy(text: string): RestartPolicy {
-  const [, kind = '', times] = /^([a-z-]*)(?::(\d+))?$/.exec(text) ?? []
+  const [, kind = '', times] = /^(on-failure):(\d*)$/.exec(text) ?? /^(.*?)(?::0?)?$/s.exec(text) ?? []
   switch (kind) {
     case '':
     case 'no':
