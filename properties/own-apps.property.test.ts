@@ -217,6 +217,25 @@ test.each([
   expect(noteOf('assumed', [start('web.service', `/usr/bin/app --port 80\n${lines}`)])).toBe(says)
 })
 
+describe('a job of which nothing is known', () => {
+  const job = (command: string) => [start('job.service', `${command}\nType=oneshot`)]
+
+  test.each([
+    ['/opt/bin/backup --all', '/opt/bin/backup'],
+    ['/usr/bin/docker run --rm -p 80:80 nginx', 'nginx'],
+    ['/bin/sh -c "mkdir -p /backup && /opt/bin/backup"', '/opt/bin/backup'],
+    ['/usr/bin/docker compose up -d\nRemainAfterExit=yes', 'docker compose'],
+  ])('is said not to have been played: %j', (command, program) => {
+    expect(noteOf('assumed', job(command))).toBe(`taken for a job that ends well at once: ${program} (job.service)`)
+  })
+
+  test('but not where the trial says how it ends, or all know', () => {
+    const apps = { '/opt/bin/backup': { ends: { afterMs: 5_000, code: 0 } } }
+    expect(noteOf('assumed', job('/opt/bin/backup'), { apps })).toBeUndefined()
+    expect(noteOf('assumed', job('/usr/bin/mkdir -p /backup'))).toBeUndefined()
+  })
+})
+
 test('a container does not run while its image is pulled', () => {
   const worker = [start('worker.service', '/usr/bin/docker run --rm worker')]
   const endless = { apps: { worker: { pullMs: 36_000_000 } } }

@@ -84,3 +84,26 @@ test('but not one that has gone on after that', () =>
   expect(said([start('web.service', 'ExecStart=/bin/sh -c "docker run -d nginx; sleep 20"')])).toBe(
     'web.service ended by itself on app-1: exited with 0',
   ))
+
+test.each([
+  ['/usr/bin/docker compose up -d', 'detaches its containers'],
+  ['/usr/bin/docker compose -f /opt/shop.yaml up --build --detach web', 'detaches its containers'],
+  ['/usr/local/bin/docker-compose up --wait', 'detaches its containers'],
+  ['/bin/sh -c "cd /opt/shop && docker-compose pull && docker-compose up -d"', 'detaches its containers'],
+  ['/bin/sh -c "nohup /opt/shop/serve &"', 'into the background'],
+])('nor does a service stay up that leaves its work behind: %s', (command, cause) => {
+  expect(said([start('web.service', `ExecStart=${command}`)])).toMatch(
+    new RegExp(`^web.service ended by itself on app-1: exited with 0 \\(it .*${cause}`),
+  )
+})
+
+test.each([
+  ['ExecStart=/usr/bin/docker compose -p d up'],
+  ['ExecStart=/opt/webhook --run "docker compose up -d"'],
+  ['ExecStart=/usr/bin/docker compose run web serve up -d'],
+  ['ExecStart=/bin/sh -c "docker compose up -d && exec docker compose logs -f"'],
+  ['ExecStart=/usr/bin/docker compose up -d', 'Type=oneshot', 'RemainAfterExit=yes'],
+  ['ExecStart=/usr/bin/docker compose up -d', 'RemainAfterExit=yes'],
+])('but one does that stays with it, or remains: %s %s', (...lines) =>
+  expect(said([start('web.service', ...lines)])).toBe('holds'),
+)

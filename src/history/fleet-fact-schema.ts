@@ -74,6 +74,7 @@ export const FLEET_FACTS = [
     machine: id,
     unit: id,
     program: z.string(),
+    isJob: z.literal(true).optional(),
     isGuard: z.literal(true).optional(),
     isAccount: z.literal(true).optional(),
     isStop: z.literal(true).optional(),

@@ -142,6 +142,8 @@ export type ServiceFact =
       readonly machine: MachineId
       readonly unit: string
       readonly program: string
+      /** It is the command of a oneshot, and is taken to end well at once. */
+      readonly isJob?: true | undefined
       /** It is a command that guards a start, and is taken to let that go on. */
       readonly isGuard?: true | undefined
       /** It is a setting such as `User=shop`, and the machine is taken to have that account. */

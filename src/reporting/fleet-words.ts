@@ -64,7 +64,8 @@ export function fleetWords(event: EventOf<FleetKind>): string {
   }
 }
 
-export function assumptionWords({ isGuard, isAccount, isStop, program }: EventOf<'unit.assumed'>): string {
+export function assumptionWords({ isJob, isGuard, isAccount, isStop, program }: EventOf<'unit.assumed'>): string {
+  if (isJob) return `taken for a job that ends well at once: ${program}`
   if (isStop) return `taken to be ended by its ExecStop=: ${program}`
   if (isAccount) return `taken to have its account on the machine: ${program}`
   return `${isGuard ? 'taken to pass what only its real machine can tell' : 'taken for an app that runs'}: ${program}`

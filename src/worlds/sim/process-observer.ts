@@ -12,6 +12,8 @@ export interface ProcessObserver extends ContainerObserver {
   answers?(process: ProcessId, command: Command, how: Answering): void
   /** Nothing is known of a program or an image of the unit: it is taken for an app that runs. */
   assumed?(unit: UnitName, program: string): void
+  /** The same of a oneshot's command: it is taken to end well at once. */
+  takenForJob?(unit: UnitName, program: string): void
   /** A command before or after its start would have failed, by a guess: it is taken to end well. */
   letPass?(unit: UnitName, command: string): void
   /** Nothing shows that this `ExecStop=` reaches the main process: it is taken to. */

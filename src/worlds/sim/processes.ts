@@ -100,6 +100,7 @@ export class SimProcesses {
         signal: (id, signal) => this.#signalSoon(id, signal),
       },
       assumed: (unit, program) => observer.assumed?.(unit, program),
+      takenForJob: (unit, program) => observer.takenForJob?.(unit, program),
     })
   }
 

@@ -1,7 +1,7 @@
 // What the world says of the units on a simulated machine.
 
 import type { Answering, Exit } from '../../fleet/manager/processes.ts'
-import type { MachineId, ServiceFact, UnitFact } from '../../history/event.ts'
+import type { EventOf, MachineId, ServiceFact, UnitFact } from '../../history/event.ts'
 import type { ProcessObserver } from './process-observer.ts'
 
 /** @param assumed what was recorded as assumed already, on any machine: it is recorded once */
@@ -15,7 +15,7 @@ export function unitRecorder(
   const assume = (
     unit: string,
     program: string,
-    more?: { readonly isGuard: true } | { readonly isAccount: true } | { readonly isStop: true },
+    more?: Pick<EventOf<'unit.assumed'>, 'isJob' | 'isGuard' | 'isAccount' | 'isStop'>,
   ): void => {
     const what = `${unit} ${program}`
     if (assumed.has(what)) return
@@ -44,6 +44,7 @@ export function unitRecorder(
     detachedEnded: (unit, container, code) =>
       world.record({ kind: 'unit.detached-ended', machine, unit, container, code }),
     assumed: (unit, program) => assume(unit, program),
+    takenForJob: (unit, program) => assume(unit, program, { isJob: true }),
     letPass: (unit, command) => assume(unit, command, { isGuard: true }),
     takenToStop: (unit, command) => assume(unit, command, { isStop: true }),
     hasAccount: (unit, account) => assume(unit, account, { isAccount: true }),

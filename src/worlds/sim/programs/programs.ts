@@ -4,6 +4,7 @@
 // runs until it is stopped, or a command that does its work and ends.
 
 import { programName, SHELLS } from '../../../fleet/manager/read/commands.ts'
+import { composeDetaches } from '../../../fleet/manager/read/compose.ts'
 import { isVariable } from '../../../fleet/manager/read/wrappers.ts'
 import type { UnitName } from '../../../fleet/unit.ts'
 import { behaviourOf } from '../../../machine/app.ts'
@@ -37,6 +38,8 @@ export interface ProgramParts {
   readonly systemd: Systemd
   /** Called for each unknown program or image that is assumed to be an app. */
   readonly assumed: (unit: UnitName, program: string) => void
+  /** Called for each that is assumed to be a job, and to end well at once. */
+  readonly takenForJob: (unit: UnitName, program: string) => void
 }
 
 type Launch = (order: Order, place: Place, watcher: Watcher) => Running | undefined
@@ -99,7 +102,7 @@ const APART_FROM_ENGINE: ReadonlySet<string> = new Set(['compose', 'events', 'st
 const STARTS_OR_ENDS = /^(?:docker[ -]compose|p?kill|killall|xargs)$/
 
 /** What a program does that starts no other one. Undefined: the machine does not have it. */
-function appFor(order: Order, name: string, { assumed, specs }: ProgramParts): App | undefined {
+function appFor(order: Order, name: string, { assumed, takenForJob, specs }: ProgramParts): App | undefined {
   const { actsUnseen, argv, image, isDaemon, isJob, notifies, unit } = order
   const [program = '', ...args] = argv
   if (name === 'sleep' && args.some(isUnknown)) return isDaemon ? FOR_EVER : PAUSE
@@ -116,7 +119,11 @@ function appFor(order: Order, name: string, { assumed, specs }: ProgramParts): A
   if (image === undefined && (!isKnown || STARTS_OR_ENDS.test(name))) actsUnseen?.()
   if (!(isDaemon || isJob) || (idles && !ownSpec(specs, program))) return MAY_END
   const spec = specOf(specs, unit, image === undefined ? [program] : namesOfImage(image))
-  if (!isDaemon) return spec?.ends ? { ...ENDS, ends: spec.ends } : MAY_END
+  if (!isDaemon || (name.startsWith('docker') && composeDetaches(argv.join(' ')))) {
+    if (spec?.ends) return { ...ENDS, ends: spec.ends }
+    takenForJob(unit, image ?? program)
+    return MAY_END
+  }
   if (image === undefined && spec?.missing) return undefined
   if (!spec) assumed(unit, image ?? program)
   return appOf(spec ?? {}, order)
