@@ -47,6 +47,28 @@ test.each([
   "ExecStop=/bin/sh -c 'a && b >c' '|' a>b",
 ])('nothing is said of %j', (more) => expect(said(more)).toEqual([]))
 
+test.each([
+  ['ExecStartPre=/bin/mkdir /var/lib/%p', 'mkdir /var/lib/web', '-p'],
+  ['ExecStartPre=mkdir -m 700 /run/a /srv/a', 'mkdir -m 700 /run/a /srv/a', '-p'],
+  ['ExecStartPost=/usr/bin/ln -s /srv/web.conf /etc/web.conf', 'ln -s /srv/web.conf /etc/web.conf', '-f'],
+  ['ExecStartPre=/usr/sbin/useradd -r web', 'useradd -r web', 'a - before it'],
+  ['ExecStartPre=/usr/sbin/groupadd web', 'groupadd web', '-f'],
+])('%j works only once', (more, command, remedy) =>
+  expect(said(more)).toEqual([
+    `${command} fails once it has been run, so the unit is not back after a reboot: expected ${remedy}`,
+  ]),
+)
+
+test.each([
+  'ExecStartPre=/bin/mkdir -vp /srv/a\nExecStartPre=/bin/mkdir --parents /srv/b\nExecStartPre=-/bin/mkdir /srv/c',
+  'ExecStartPre=/bin/ln -snf /srv/a /etc/a\nExecStartPre=/bin/ln -s --backup /srv/b /etc/b',
+  'ExecStartPre=/bin/mkdir /run/web\nExecStartPre=/bin/ln -s /srv/a /tmp/a',
+  'ExecStartPre=/bin/mkdir /srv/${INVOCATION_ID}',
+  'ExecStartPre=/bin/mkdir /srv/a\nExecStopPost=/bin/sh -c "rm -rf /srv/a"',
+  'ExecStartPre=/bin/mkdir /srv/a\n[Unit]\nConditionPathExists=!/srv/a',
+  'ExecStartPre=/bin/mkdir /srv/a\nExecCondition=/opt/is-new',
+])('%j may work again', (more) => expect(said(more)).toEqual([]))
+
 test('a timer is read as one', () => {
   const options = parseTypedUnitFile('[Timer]\nOnCalendar=daily\nOnBootSecs=5\n')
   expect(passedOverBySystemd('a.timer', options)).toEqual(['OnBootSecs= is passed over, expected OnBootSec='])

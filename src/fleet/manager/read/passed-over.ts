@@ -1,12 +1,14 @@
-// Lines of a unit file that were likely meant to count, and that systemd passes over with no more than a word in its journal. Which
+// Lines of a unit file that do not do what was likely meant, and of which systemd says no more than a word in its journal. Which
 // settings count is not listed here: the file is read as a machine reads it, and it is noted what that asks for.
 
 import { closestName } from '../../../runtime/meant.ts'
 import type { UnitOption } from '../../unit-file/unit-file.ts'
 import type { UnitName } from '../../unit.ts'
+import { commandsOf } from './commands.ts'
 import { bySettings } from './definition.ts'
 import { writtenForAShell } from './for-a-shell.ts'
 import { isLeftOpen, joinedOptions } from './lines.ts'
+import { worksOnlyOnce } from './only-once.ts'
 import { type Reader, Settings } from './settings.ts'
 import type { Expand } from './specifiers.ts'
 
@@ -60,6 +62,7 @@ export function passedOverBySystemd(unit: UnitName, written: readonly UnitOption
     ...settings.unread,
     ...swallowed(written),
     ...writtenForAShell(options, definition),
+    ...worksOnlyOnce(definition, commandsOf({ name: unit, options: written })),
   ]
   return [...new Set(lines)]
 }
