@@ -6,6 +6,13 @@ import { type CommandBench, promise } from './bench.ts'
 const SCRIPTS: readonly (readonly [script: string, code: number | string])[] = [
   ['true', 0],
   ['exit 7', 7],
+  ['', 0],
+  ['exit 7; while true; do sleep 1 done', 2],
+  ['if [ -f /a ] then exit 3; fi', 2],
+  ['for i in 1 2; do; exit 3; done', 2],
+  ['sleep 1 &; exit 3', 2],
+  ['true &&', 2],
+  ['true do; exit 3', 3],
   ['false || exit 3; exit 4', 3],
   ['true && false', 1],
   ['false; true', 0],

@@ -3,6 +3,7 @@
 // What the trial says of a program or an image counts first. An unknown one does what its unit expects of it: it is an app that
 // runs until it is stopped, or a command that does its work and ends.
 
+import type { Exit } from '../../../fleet/manager/processes.ts'
 import { programName, SHELLS } from '../../../fleet/manager/read/commands.ts'
 import { composeDetaches } from '../../../fleet/manager/read/compose.ts'
 import { isVariable } from '../../../fleet/manager/read/wrappers.ts'
@@ -17,6 +18,7 @@ import { tested } from '../shell/conditions.ts'
 import { shellOptions } from '../shell/options.ts'
 import { ShellRun } from '../shell/shell-run.ts'
 import { parseScript } from '../shell/syntax.ts'
+import { syntaxErrorIn } from '../shell/syntax-errors.ts'
 import { type App, AppRun } from './app-run.ts'
 import { appOf } from './apps.ts'
 import { isIdle } from './idle.ts'
@@ -75,7 +77,8 @@ export function programsOf(parts: ProgramParts): Launch {
     if (SHELLS.has(name)) {
       const options = shellOptions(argv.slice(1))
       const [first] = options.rest
-      if (options.named.has('c') && first === undefined) return atOnce(watcher, () => NO_SCRIPT)
+      const exit = options.named.has('c') ? withoutACommand(name, first) : undefined
+      if (exit) return atOnce(watcher, () => exit)
       const script = options.named.has('c') && first !== undefined ? parseScript(first) : undefined
       const asked = (query: readonly string[]) => printedBy(parts.engine(), query, order.unit)
       // an endless loop that only does this is not gone through
@@ -93,7 +96,13 @@ export function programsOf(parts: ProgramParts): Launch {
   return launch
 }
 
-const NO_SCRIPT = exited(2, 'the shell has -c and no script')
+/** How a shell ends that runs nothing of what `-c` gives it; undefined: it runs something. */
+function withoutACommand(shell: string, script: string | undefined): Exit | undefined {
+  if (script === undefined) return exited(2, 'the shell has -c and no script')
+  if (script.trim() === '') return exited(0)
+  const mistake = shell === 'zsh' ? undefined : syntaxErrorIn(script) // zsh has a grammar of its own
+  return mistake === undefined ? undefined : exited(2, `${shell}: syntax error: ${mistake}`)
+}
 
 /** Commands of `docker` that are unknown programs here: a plugin, whose file nobody reads, and those that follow for ever. */
 const APART_FROM_ENGINE: ReadonlySet<string> = new Set(['compose', 'events', 'stats'])

@@ -70,20 +70,32 @@ export function withoutAssignments(words: readonly string[]): readonly string[] 
 /** Undefined: the script is not understood. */
 export function parseScript(text: string): Node | undefined {
   const tokens = tokensOf(text)
-  if (!tokens) return undefined
+  const tree = tokens && treeOf(tokens)
+  return tree instanceof NotUnderstood ? undefined : tree
+}
+
+export function treeOf(tokens: readonly Token[]): Node | NotUnderstood {
   try {
     return new Parser(tokens).script()
   } catch (error) {
-    if (error instanceof NotUnderstood) return undefined
+    if (error instanceof NotUnderstood) return error
     throw error
   }
 }
 
-class NotUnderstood extends Error {
+export class NotUnderstood extends Error {
   readonly code = 'NOT_UNDERSTOOD'
+  /** Undefined: it may be syntax that is not known here. */
+  readonly mistake: string | undefined
+
+  constructor(mistake?: string) {
+    super()
+    this.mistake = mistake
+  }
 }
 
 const ENDS_OF_LIST: ReadonlySet<string> = new Set(['do', 'done', 'then', 'elif', 'else', 'fi', 'esac', ';;', '}', ')'])
+const isClosingWord = ({ kind, text }: Token): boolean => kind === 'word' && ENDS_OF_LIST.has(text)
 const BEYOND: ReadonlySet<string> = new Set(['select', 'coproc'])
 const WITHIN_TEST: Readonly<Record<string, string>> = { '&&': '-a', '||': '-o' }
 
@@ -97,7 +109,8 @@ class Parser {
 
   script(): Node {
     const node = this.#list()
-    if (this.#at < this.#tokens.length) throw new NotUnderstood()
+    const next = this.#peek()
+    if (next) throw new NotUnderstood(isClosingWord(next) ? `"${next.text}" ends nothing` : undefined)
     return node
   }
 
@@ -151,7 +164,8 @@ class Parser {
     if (this.#takes('[[', 'word')) return this.#test()
     if (this.#takes('{', 'word')) return this.#group('}', 'word')
     if (this.#takes('(')) return { kind: 'subshell', node: this.#group(')', 'operator') }
-    if (this.#isAtEnd() || BEYOND.has(this.#peek()?.text ?? '')) throw new NotUnderstood()
+    if (this.#isAtEnd()) throw this.#lacks('a command is expected')
+    if (BEYOND.has(this.#peek()?.text ?? '')) throw new NotUnderstood()
     return { kind: 'command', words: [this.#word(), ...this.#words()] }
   }
 
@@ -255,6 +269,12 @@ class Parser {
   }
 
   #needs(text: string, kind: Token['kind']): void {
-    if (!this.#takes(text, kind)) throw new NotUnderstood()
+    if (!this.#takes(text, kind)) throw this.#lacks(`"${text}" is expected (is a ; missing?)`)
+  }
+
+  #lacks(expected: string): NotUnderstood {
+    const next = this.#peek()
+    if (next === undefined) return new NotUnderstood(`the script ends where ${expected}`)
+    return new NotUnderstood(isClosingWord(next) ? `"${next.text}" stands where ${expected}` : undefined)
   }
 }
