@@ -1,4 +1,4 @@
-// A service whose command ends well has not run. That is mostly one of a few mistakes in its file, and the exit code names neither.
+// A service whose command ends well has not run. That is mostly one of a few mistakes in its file, and the exit code names none of them.
 
 import { composeDetaches } from '../../fleet/manager/read/compose.ts'
 import { RESTARTS } from '../../fleet/manager/read/service.ts'

@@ -43,6 +43,6 @@ function remarkOn({ argv: [path = '', ...args], ignoresFailure }: CommandLine): 
   const maker = MAKERS.get(program)
   if (ignoresFailure || !maker?.failsAgain(args)) return []
   return [
-    `${[program, ...args].join(' ')} fails once it has been run, so the unit is not back after a reboot: expected ${maker.remedy}`,
+    `${[program, ...args].join(' ')} fails on what an earlier start has made, as after a reboot: expected ${maker.remedy}`,
   ]
 }

@@ -55,7 +55,7 @@ test.each([
   ['ExecStartPre=/usr/sbin/groupadd web', 'groupadd web', '-f'],
 ])('%j works only once', (more, command, remedy) =>
   expect(said(more)).toEqual([
-    `${command} fails once it has been run, so the unit is not back after a reboot: expected ${remedy}`,
+    `${command} fails on what an earlier start has made, as after a reboot: expected ${remedy}`,
   ]),
 )
 
