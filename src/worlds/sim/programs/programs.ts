@@ -17,8 +17,8 @@ import type { Clock } from '../power-timers.ts'
 import { tested } from '../shell/conditions.ts'
 import { shellOptions } from '../shell/options.ts'
 import { ShellRun } from '../shell/shell-run.ts'
-import { parseScript } from '../shell/syntax.ts'
-import { syntaxErrorIn } from '../shell/syntax-errors.ts'
+import type { Node } from '../shell/syntax.ts'
+import { checkedScript } from '../shell/syntax-errors.ts'
 import { type App, AppRun } from './app-run.ts'
 import { appOf } from './apps.ts'
 import { isIdle } from './idle.ts'
@@ -77,9 +77,8 @@ export function programsOf(parts: ProgramParts): Launch {
     if (SHELLS.has(name)) {
       const options = shellOptions(argv.slice(1))
       const [first] = options.rest
-      const exit = options.named.has('c') ? withoutACommand(name, first) : undefined
+      const { script, exit } = options.named.has('c') ? givenTo(name, first) : {}
       if (exit) return atOnce(watcher, () => exit)
-      const script = options.named.has('c') && first !== undefined ? parseScript(first) : undefined
       const asked = (query: readonly string[]) => printedBy(parts.engine(), query, order.unit)
       // an endless loop that only does this is not gone through
       if (script && first?.includes('systemd-notify')) order.notifies?.()
@@ -96,12 +95,16 @@ export function programsOf(parts: ProgramParts): Launch {
   return launch
 }
 
-/** How a shell ends that runs nothing of what `-c` gives it; undefined: it runs something. */
-function withoutACommand(shell: string, script: string | undefined): Exit | undefined {
-  if (script === undefined) return exited(2, 'the shell has -c and no script')
-  if (script.trim() === '') return exited(0)
-  const mistake = shell === 'zsh' ? undefined : syntaxErrorIn(script) // zsh has a grammar of its own
-  return mistake === undefined ? undefined : exited(2, `${shell}: syntax error: ${mistake}`)
+/** What `-c` gives a shell to run, or how it ends without running anything. Neither: the script is not understood. */
+function givenTo(
+  shell: string,
+  text: string | undefined,
+): { readonly script?: Node | undefined; readonly exit?: Exit } {
+  if (text === undefined) return { exit: exited(2, 'the shell has -c and no script') }
+  if (text.trim() === '') return { exit: exited(0) }
+  const { script, mistake } = checkedScript(text)
+  if (mistake === undefined || shell === 'zsh') return { script } // zsh has a grammar of its own
+  return { exit: exited(2, `${shell}: syntax error: ${mistake}`) }
 }
 
 /** Commands of `docker` that are unknown programs here: a plugin, whose file nobody reads, and those that follow for ever. */

@@ -1,5 +1,7 @@
 import { describe, expect, test } from '@jest/globals'
-import { syntaxErrorIn } from './syntax-errors.ts'
+import { checkedScript } from './syntax-errors.ts'
+
+const syntaxErrorIn = (script: string) => checkedScript(script).mistake
 
 describe('a syntax error', () => {
   test.each([

@@ -1,6 +1,6 @@
 // Of the scripts that are not understood, those that no shell understands. A unit with one fails, and is not taken for an unknown app.
 
-import { NotUnderstood, treeOf } from './syntax.ts'
+import { type Node, NotUnderstood, treeOf } from './syntax.ts'
 import { type Token, tokensOf } from './tokens.ts'
 
 /**
@@ -10,12 +10,20 @@ import { type Token, tokensOf } from './tokens.ts'
 const MAY_BE_RIGHT =
   /\n|!\s*$|\b(?:time|alias)\s|\(\(|=\(|\$'|\$\(.*\bcase\b|(?:^|[;&|({!]|\b(?:(?:el)?if|while|until|do|then|else))\s*\d*[<>]/
 
-/** Why no shell would run any of it; undefined: one may. */
-export function syntaxErrorIn(text: string): string | undefined {
-  const tokens = MAY_BE_RIGHT.test(text) ? undefined : tokensOf(text)
-  if (tokens === undefined || tokens.length === 0) return undefined
+interface CheckedScript {
+  /** Absent: it is not understood. */
+  readonly script?: Node
+  /** Why no shell would run any of it; undefined: one may. */
+  readonly mistake?: string | undefined
+}
+
+export function checkedScript(text: string): CheckedScript {
+  const tokens = tokensOf(text)
+  if (tokens === undefined || tokens.length === 0) return {}
   const tree = treeOf(tokens)
-  return tree instanceof NotUnderstood ? tree.mistake : straySemicolonIn(tokens)
+  const read: CheckedScript =
+    tree instanceof NotUnderstood ? { mistake: tree.mistake } : { script: tree, mistake: straySemicolonIn(tokens) }
+  return read.mistake !== undefined && MAY_BE_RIGHT.test(text) ? { ...read, mistake: undefined } : read
 }
 
 /** The parser lets these pass, since it takes the end of a line for one too. */
