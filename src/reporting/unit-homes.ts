@@ -16,6 +16,11 @@ export class Homes {
     return this.#stays
   }
 
+  /** The machines that have it when the history ends. */
+  get atEnd(): ReadonlySet<MachineId> {
+    return new Set(this.#stays.flatMap(({ machine, to }) => (to === undefined ? [machine] : [])))
+  }
+
   loaded(machine: MachineId, at: number): void {
     const latest = this.#latest.get(machine)
     if (this.#off.delete(machine)) delete latest?.to

@@ -44,7 +44,7 @@ export interface UnitLife {
   readonly name: string
   /** By the last file that it had. */
   readonly isGlobal: boolean
-  readonly homes: Pick<Homes, 'stays'>
+  readonly homes: Pick<Homes, 'stays' | 'atEnd'>
   readonly copies: readonly CopyRun[]
   readonly silences: Pick<Silences, 'without'>
   readonly changing: readonly Changing[]
@@ -145,8 +145,7 @@ class Life implements UnitLife {
   get missedOn(): readonly MachineId[] {
     if (!this.isGlobal) return []
     const running = new Set(this.#running.values().map(({ machine }) => machine))
-    const homes = this.homes.stays.flatMap(({ machine, to }) => (to === undefined ? [machine] : []))
-    return [...new Set(homes).difference(running).difference(this.#doneOn)].sort()
+    return [...this.homes.atEnd.difference(running).difference(this.#doneOn)].sort()
   }
 
   stored(part: JobPart, event: EventOf<'store.put' | 'store.deleted'>, index: number): void {

@@ -18,8 +18,7 @@ export function unitsSummary(events: readonly Event[]): string | undefined {
   const isRunning = ({ copies }: UnitLife): boolean => copies.some(({ to }) => to === undefined)
   const done = launched.filter((life) => life.isDone && !isRunning(life)).map(({ name }) => name)
   const wanted = launched.filter((life) => !life.isDone || isRunning(life))
-  const isPartly = ({ missedOn, homes }: UnitLife): boolean =>
-    missedOn.length > 0 && missedOn.length < homes.stays.filter(({ to }) => to === undefined).length
+  const isPartly = ({ missedOn, homes }: UnitLife): boolean => missedOn.length > 0 && missedOn.length < homes.atEnd.size
   const partly = wanted.filter(isPartly)
   const idle = wanted.filter((life) => !isRunning(life) && !isPartly(life)).map(({ name }) => name)
   const running = wanted.length - idle.length - partly.length
