@@ -1,26 +1,12 @@
 // What a run says of the apps that people bring, on the cluster of their file.
 
 import { describe, expect, test } from '@jest/globals'
-import { runTrialNow } from '../src/harness/trial.ts'
-import { reference } from '../src/machine/reference.ts'
 import { unitLives } from '../src/reporting/unit-lives.ts'
-import { unitNotes } from '../src/reporting/unit-notes.ts'
-import { parseSchedule } from '../src/schedule/codec.ts'
-import { simWorld } from '../src/worlds/sim/sim-world.ts'
-
-function tried(steps: readonly object[], more: object = {}) {
-  const groups = { etcd: { machines: 1, channel: false }, app: { machines: 2, channel: false, units: {} } }
-  const schedule = parseSchedule(JSON.stringify({ seatrial: 'cluster', version: 1, groups, steps, ...more }))
-  return runTrialNow(simWorld, schedule, reference)
-}
+import { noteOf, start, tried } from './own-apps-fixture.ts'
 
 const verdictOf = (id: string, steps: readonly object[], more: object = {}) =>
   tried(steps, more).judgement.invariants.find((each) => each.id === id)?.verdict
 
-const start = (unit: string, command: string) => ({
-  ...{ when: { at: 0 }, do: 'start-unit', machine: 'app-1', unit },
-  file: `[Service]\nExecStart=${command}\n[X-Fleet]\nConflicts=web@*.service\n`,
-})
 const ask = (machine: string, at: number) => ({ when: { at }, do: 'ask-reboot', machine })
 const saying = (says: RegExp) => ({ kind: 'violated', violation: { says: expect.stringMatching(says) } })
 
@@ -121,14 +107,6 @@ test.each([
   ])
 })
 
-test('the report says which command was let pass, and nothing of those that end well anyway', () => {
-  const lines = ['/usr/bin/app', 'ExecStartPre=/usr/bin/mkdir /srv', 'ExecStartPre=/bin/sh -c "! pgrep web"']
-  const { events } = tried([start('web.service', lines.join('\n'))]).recording
-  expect(unitNotes(events).find(({ about }) => about === 'assumed')?.says).toBe(
-    'taken to pass what only its real machine can tell: /bin/sh -c ! pgrep web (web.service)',
-  )
-})
-
 test.each([
   ['/opt/bin/web\nExecStartPre=/bin/sh -c "mkdir /srv/web && docker start nobody"', /No such container: nobody/],
   ['/opt/bin/web\nExecStartPre=/bin/sh -c "mkdir /srv/web; docker ps -q | grep -q . || exit 3"', /exited with 3$/],
@@ -201,39 +179,6 @@ test('of many machines that reboot at once a few are named', () => {
   const groups = { app: { machines: 40, channel: false, strategy: 'reboot' } }
   const steps = Array.from({ length: 40 }, (_, index) => ask(`app-${index + 1}`, 0))
   expect(verdictOf('never-all-rebooting', steps, { groups })).toMatchObject(saying(/^All 40 .{100,250} and 35 more\.$/))
-})
-
-const noteOf = (about: string, steps: readonly object[], more: object = {}) =>
-  unitNotes(tried(steps, more).recording.events).find((note) => note.about === about)?.says
-
-test.each([
-  ['User=shop', 'taken to have its account on the machine: User=shop (web.service)'],
-  ['User=root\nGroup=%p', 'taken to have its account on the machine: Group=web (web.service)'],
-  ['SupplementaryGroups=0 ops', 'taken to have its account on the machine: SupplementaryGroups=ops (web.service)'],
-  ['User=1000', undefined],
-  ['User=shop\nUser=', undefined],
-  ['User=shop\nDynamicUser=yes', undefined],
-])('what is assumed of a unit with %j is said', (lines, says) => {
-  expect(noteOf('assumed', [start('web.service', `/usr/bin/app --port 80\n${lines}`)])).toBe(says)
-})
-
-describe('a job of which nothing is known', () => {
-  const job = (command: string) => [start('job.service', `${command}\nType=oneshot`)]
-
-  test.each([
-    ['/opt/bin/backup --all', '/opt/bin/backup'],
-    ['/usr/bin/docker run --rm -p 80:80 nginx', 'nginx'],
-    ['/bin/sh -c "mkdir -p /backup && /opt/bin/backup"', '/opt/bin/backup'],
-    ['/usr/bin/docker compose up -d\nRemainAfterExit=yes', 'docker compose'],
-  ])('is said not to have been played: %j', (command, program) => {
-    expect(noteOf('assumed', job(command))).toBe(`taken for a job that ends well at once: ${program} (job.service)`)
-  })
-
-  test('but not where the trial says how it ends, or all know', () => {
-    const apps = { '/opt/bin/backup': { ends: { afterMs: 5_000, code: 0 } } }
-    expect(noteOf('assumed', job('/opt/bin/backup'), { apps })).toBeUndefined()
-    expect(noteOf('assumed', job('/usr/bin/mkdir -p /backup'))).toBeUndefined()
-  })
 })
 
 test('a container does not run while its image is pulled', () => {
