@@ -5,7 +5,7 @@ import { commandLineContract, type CommandMachine } from '../src/worlds/contract
 import { servedMachine } from './served-machine.ts'
 
 /** One machine does for all promises: its engine has the image by then. */
-const CLEAR = 'docker ps -aq | xargs -r docker rm -f -v && docker network prune -f'
+const CLEAR = 'docker ps -aq | xargs -r docker rm -f -v && docker network prune -f && docker volume prune -f'
 
 commandLineContract('a machine in a container', async () => {
   const { image, served, powerCut, close } = await servedMachine('commands')

@@ -88,6 +88,13 @@ function takeShort(
 
 const words = (text: string): ReadonlySet<string> => new Set(text.trim().split(/\s+/))
 
+/** From the long names, with blanks between them. */
+export const flagSet = (values: string, switches = '', short: FlagSet['short'] = {}): FlagSet => ({
+  values: words(values),
+  switches: words(`help ${switches}`),
+  short,
+})
+
 /** Of `docker run` and `docker create`. */
 export const RUN_FLAGS: FlagSet = {
   values: words(`
@@ -101,7 +108,7 @@ export const RUN_FLAGS: FlagSet = {
     stop-timeout storage-opt sysctl tmpfs ulimit user userns uts volume volume-driver volumes-from workdir`),
   switches: words(`
     detach disable-content-trust help init interactive no-healthcheck oom-kill-disable privileged publish-all quiet read-only
-    rm sig-proxy tty`),
+    rm sig-proxy tty use-api-socket`),
   short: {
     ...{
       a: 'attach',
@@ -118,14 +125,13 @@ export const RUN_FLAGS: FlagSet = {
   stopsAtArgument: true,
 }
 
-/** Of all other commands together: no letter means two things where it matters. */
+/** Of most other commands together: no letter means two things where it matters. */
 export const OTHER_FLAGS: FlagSet = {
   values: words(`
-    alias aux-address build-arg cache-from detach-keys driver env env-file file filter format gateway ip ip-range ipam-driver label last
-    memory name network opt password platform signal since subnet tag tail target time timeout type until user username workdir`),
+    detach-keys env env-file filter format last platform signal since tail time timeout type until user workdir`),
   switches: words(`
-    all all-tags attach attachable debug detach details digests disable-content-trust follow force force-rm help interactive internal ipv6
-    latest link no-cache no-prune no-stdin no-trunc password-stdin privileged pull quiet rm sig-proxy size timestamps tty volumes`),
+    all all-tags attach debug detach details digests disable-content-trust follow force help human interactive latest link no-prune
+    no-stdin no-trunc privileged quiet sig-proxy size timestamps tree tty volumes`),
   short: {},
 }
 
@@ -137,13 +143,11 @@ export const SHORT: Readonly<Record<string, Readonly<Record<string, string>>>> =
   kill: { s: 'signal' },
   rm: { f: 'force', l: 'link', v: 'volumes' },
   rmi: { f: 'force' },
-  'volume rm': { f: 'force' },
   inspect: { f: 'format' },
   'container-inspect': { f: 'format' },
   logs: { f: 'follow', n: 'tail', t: 'timestamps' },
   pull: { a: 'all-tags', q: 'quiet' },
   exec: { d: 'detach', e: 'env', i: 'interactive', t: 'tty', u: 'user', w: 'workdir' },
-  build: { c: 'memory', f: 'file', m: 'memory', q: 'quiet', t: 'tag' },
-  login: { u: 'username', p: 'password', e: 'label' },
-  '': { a: 'all', d: 'driver', f: 'filter', l: 'latest', n: 'last', o: 'opt', q: 'quiet', s: 'size' },
+  history: { H: 'human' },
+  '': { a: 'all', f: 'filter', l: 'latest', n: 'last', q: 'quiet', s: 'size' },
 }

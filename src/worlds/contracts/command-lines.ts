@@ -6,6 +6,7 @@ import { describe } from '@jest/globals'
 import type { CommandBench } from './command-lines/bench.ts'
 import { clientPromises } from './command-lines/clients.ts'
 import { containerPromises } from './command-lines/containers.ts'
+import { objectPromises } from './command-lines/objects.ts'
 import { powerPromises } from './command-lines/power.ts'
 import { shellPromises } from './command-lines/shell.ts'
 import { opened } from './opened.ts'
@@ -23,6 +24,7 @@ export function commandLineContract(name: string, open: () => Promise<CommandBen
     const bench = opened(open, OPEN_WITHIN_MS)
     containerPromises(bench)
     clientPromises(bench)
+    objectPromises(bench)
     shellPromises(bench)
     powerPromises(bench)
   })

@@ -27,6 +27,8 @@ const WRONG_WORDS = [
 const AT_ODDS = [
   ...['-v /srv:/a -v /opt:/a', '-v /srv:/a/ --tmpfs /a', '-v /srv:/a --mount type=tmpfs,dst=/a'],
   ...['--pid container:nobody', '--ipc container:nobody'],
+  ...['--memory-swap 1g', '-m 1g --memory-swap 512m', '-m 64m --memory-reservation 1g'],
+  ...['--no-healthcheck --health-cmd true', '--log-driver journald --log-opt max-size=1m'],
 ]
 
 export function clientPromises(bench: () => CommandBench): void {
@@ -72,6 +74,8 @@ export function clientPromises(bench: () => CommandBench): void {
       '0 create --rm --cap-add net_admin --cap-add CAP_SYS_TIME --cap-drop all --stop-signal SIGRTMIN+3 IMAGE true',
       '0 create --rm --sysctl net.core.somaxconn=1024 --security-opt no-new-privileges --stop-signal 3 IMAGE true',
       '0 create --rm -v /srv:/a -v /srv:/a --mount type=bind,source=/tmp,target=/b,readonly IMAGE true',
+      '0 create --rm -m 1g --memory-swap 1024m --memory-reservation 0.5g --log-opt max-size=1m IMAGE true',
+      '0 create --rm --memory-swap -1 --memory-reservation 1g IMAGE true',
       '0 --debug --log-level=error ps',
     )
     for (const wrong of [...WRONG_WORDS, ...AT_ODDS]) await on.all(`125 run --rm ${wrong} IMAGE true`)

@@ -84,4 +84,18 @@ export function containerPromises(bench: () => CommandBench): void {
     await on.all('125 run --rm --net shop IMAGE true', '0 network create shop', '1 network create shop')
     await on.all('0 run --rm --net shop IMAGE true', '0 network rm shop')
   })
+
+  promise('what it is linked to has to run, but in a network of their own', bench, async (on) => {
+    await on.all('0 run -d --name db IMAGE sleep 100', '0 run --rm --link db:sql --pid container:db IMAGE true')
+    await on.all('125 run --rm --net host --link db IMAGE true', '0 kill db', '0 wait db')
+    await on.all('125 run --rm --link db:sql IMAGE true', '125 run --rm --pid container:db IMAGE true')
+    await on.all('0 network create shop', '0 run --rm --net shop --link db --link nobody:sql IMAGE true')
+  })
+
+  promise('one in the network of another has no name, address or port of its own', bench, async (on) => {
+    await on.all('0 run -d --name web IMAGE sleep 100', '0 run --rm --net container:web IMAGE true')
+    for (const own of ['-p 80:80', '-P', '--expose 80', '-h me', '--dns 192.0.2.1', '--add-host a:192.0.2.1']) {
+      await on.all(`125 run --rm --net container:web ${own} IMAGE true`)
+    }
+  })
 }

@@ -21,8 +21,8 @@ export interface ClientParts {
 
 /** Groups that newer commands are sorted into: `docker container run` is `docker run`. */
 const GROUPS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
-  container: { ls: 'ps', list: 'ps', inspect: 'container-inspect' },
-  image: { ls: 'images', list: 'images', rm: 'rmi', inspect: 'image-inspect', prune: 'image-prune' },
+  container: { ls: 'ps', list: 'ps', remove: 'rm', inspect: 'container-inspect', prune: 'container-prune' },
+  image: { ls: 'images', list: 'images', rm: 'rmi', remove: 'rmi', inspect: 'image-inspect', prune: 'image-prune' },
 }
 
 export class DockerClient implements Running {
@@ -135,7 +135,7 @@ export class DockerClient implements Running {
   }
 }
 
-const UP_TO_A_START = BEFORE_A_START.union(new Set(['run', 'start']))
+const UP_TO_A_START = BEFORE_A_START.union(new Set(['run', 'start', 'container-prune']))
 
 const WITH_VALUE = /^(?:-H|--host|-l|--log-level|--config|-c|--context|--tlscacert|--tlscert|--tlskey)$/
 

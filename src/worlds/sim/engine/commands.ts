@@ -1,18 +1,27 @@
 // The commands of `docker`, by their names. Those that are only asked for what they print do nothing here: queries.ts.
 
+import { FlagsInvalid } from '../../docker-flags.ts'
 import { isPrinted, isUnknown, nameIn } from '../programs/unknown.ts'
 import type { DockerClient } from './client.ts'
 import type { Container } from './container.ts'
-import { tagged } from './images.ts'
-import { network, volume } from './named.ts'
-import { atLeastOne, exactlyOne, finish, flagsOf, imageNamed, notRunning } from './replies.ts'
+import { SIGNAL } from './flag-values.ts'
+import { IMAGE_COMMANDS } from './image-commands.ts'
+import { network } from './network-commands.ts'
+import { pruneCommand } from './prune.ts'
+import {
+  atLeastOne,
+  type Command,
+  exactlyOne,
+  exactlyTwo,
+  finish,
+  flagsOf,
+  group,
+  nothing,
+  notRunning,
+} from './replies.ts'
 import { signalName } from './run-request.ts'
 import { create, exec, run, startAttached } from './starting.ts'
-
-/** @throws FlagsInvalid */
-type Command = (client: DockerClient, args: readonly string[], name: string) => void
-
-const nothing: Command = (client) => client.end(0)
+import { volume } from './volume-commands.ts'
 
 export const COMMANDS: Readonly<Record<string, Command>> = {
   run,
@@ -42,6 +51,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   kill: (client, args) => {
     const { rest, values } = flagsOf('kill', args)
     const signal = signalName(values.get('signal')?.at(-1) ?? 'KILL')
+    if (!SIGNAL.test(signal) && !isUnknown(signal)) return finish(client, `Invalid signal: ${signal}`)
     each(client, rest, (container, answer) => answer(client.engine.kill(container, signal)))
   },
   rm: (client, args) => {
@@ -49,22 +59,6 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     const force = on.has('force')
     if (on.has('link')) return client.end(0)
     each(client, rest, (container, answer) => client.engine.remove(container, force, answer), force)
-  },
-  pull: (client, args) => {
-    const image = imageNamed(exactlyOne('pull', flagsOf('pull', args).rest))
-    client.engine.images.pull(image, client.order.unit, (problem) => finish(client, problem))
-  },
-  rmi: (client, args) => {
-    const { on, rest } = flagsOf('rmi', args)
-    const { containers, images } = client.engine
-    const [image] = atLeastOne(rest)
-    if (isPrinted(image) && !images.has(image)) return client.end(0)
-    const user = containers.find(({ made }) => tagged(made.image) === tagged(image))
-    if (user && !on.has('force')) {
-      const why = `container ${user.id} is using its referenced image`
-      return finish(client, `conflict: unable to remove repository reference "${image}" (must force) - ${why}`)
-    }
-    finish(client, images.remove(image) ? undefined : `No such image: ${tagged(image)}`)
   },
   wait: (client, args) => {
     const [name] = atLeastOne(args)
@@ -101,31 +95,21 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
       container ? client.engine.rename(container, nameIn(client.order.unit, to)) : `No such container: ${from}`,
     )
   },
-  history: (client, args) => {
-    const [image] = atLeastOne(flagsOf('history', args).rest)
-    finish(client, client.engine.images.has(image) ? undefined : `No such image: ${tagged(image)}`)
-  },
-  tag: (client, [from = '', to = '']) => {
-    if (!client.engine.images.has(from)) return finish(client, `No such image: ${tagged(from)}`)
-    client.engine.images.add(to)
-    client.end(0)
-  },
-  build: (client, args) => {
-    for (const tag of flagsOf('build', args).values.get('tag') ?? []) client.engine.images.add(tag)
-    client.end(0)
-  },
+  cp,
+  ...IMAGE_COMMANDS,
   ps: lists,
   images: lists,
   network,
   volume,
-  prune,
-  system: (client, args) => (args[0] === 'prune' ? prune(client) : client.end(0)),
+  'container-prune': pruneCommand('container'),
+  'image-prune': pruneCommand('image'),
+  system: group({ prune: pruneCommand('system'), df: nothing, events: nothing, info: nothing }),
   top: needsRunning,
   port: needsRunning,
   pause: needsRunning,
   unpause: needsRunning,
   ...Object.fromEntries(
-    `builder buildx commit config context cp diff events export image-prune import info load login logout manifest node plugin
+    `builder buildx config context diff events export import info load login logout manifest node plugin
      push save search secret service stack stats swarm trust update version`
       .split(/\s+/)
       .map((name) => [name, nothing] as const),
@@ -159,22 +143,29 @@ function inspectAs(unsaid: string): Command {
     const type = values.get('type')?.at(-1) ?? unsaid
     const isThere = (name: string): boolean =>
       (type !== 'image' && client.find(name) !== undefined) || (type !== 'container' && client.engine.images.has(name))
+    if (!args.some(isUnknown)) atLeastOne(rest)
     const missing = rest.find((name) => !isThere(name))
     client.end(missing === undefined ? 0 : 1, `Error: No such ${type}: ${missing ?? ''}`)
   }
 }
 
 function lists(client: DockerClient, args: readonly string[], command: string): void {
-  flagsOf(command, args)
+  const { rest } = flagsOf(command, args)
+  if (command === 'ps' && !rest.every(isUnknown)) throw new FlagsInvalid('"docker ps" accepts no arguments.')
   client.end(0)
 }
 
-/** Removes all containers that do not run. */
-function prune(client: DockerClient): void {
-  const { engine } = client
-  const names = engine.containers.flatMap(({ name, state }) => (state === 'running' ? [] : name))
-  if (names.length === 0) return client.end(0)
-  each(client, names, (container, answer) => engine.remove(container, false, () => answer()))
+/** No files are kept: only the container has to be there. */
+function cp(client: DockerClient, args: readonly string[]): void {
+  const paths = exactlyTwo(
+    'cp',
+    args,
+    args.filter((word) => !/^-./.test(word)),
+  )
+  if (paths === undefined || paths.some(isUnknown)) return client.end(0)
+  const [name] = paths.flatMap((path) => /^([^/.][^:]*):/.exec(path)?.[1] ?? [])
+  if (name === undefined) throw new FlagsInvalid('must specify at least one container source')
+  finish(client, client.find(name) ? undefined : `No such container: ${name}`)
 }
 
 function needsRunning(client: DockerClient, args: readonly string[], command: string): void {

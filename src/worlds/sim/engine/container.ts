@@ -28,6 +28,8 @@ export interface ContainerRequest {
   readonly volumes: readonly string[]
   /** Other containers, by the names that it was given for them. */
   readonly needs: readonly string[]
+  /** Those of them that have to run when it starts. */
+  readonly joins: readonly string[]
   /** How long it is between two looks at its health, where it has a check for that; milliseconds. */
   readonly healthMs: number | undefined
   readonly stopSignal: string
@@ -53,7 +55,12 @@ export class Container implements Place {
   readonly id: string
   name: string
   readonly made: ContainerRequest
+  readonly madeAt: number
+  /** The one that it was made for, and those that it was connected to. */
+  readonly networks = new Set<string>()
   state: 'created' | 'running' | 'exited' = 'created'
+  /** Its start was asked for, and is not over. */
+  isStarting = false
   exitCode = 0
   /** How its last run has ended, once its watchers were told. */
   toldEnd: Exit | undefined
@@ -82,16 +89,23 @@ export class Container implements Place {
   readonly #ports: Ports
   #holds: readonly (PortBinding & { readonly inside: number })[] = []
 
-  constructor(id: string, name: string, made: ContainerRequest, ports: Ports) {
+  constructor(id: string, name: string, made: ContainerRequest, madeAt: number, ports: Ports) {
     this.id = id
     this.name = name
     this.made = made
+    this.madeAt = madeAt
+    if (!made.network.startsWith('container:')) this.networks.add(made.network)
     this.#ports = ports
   }
 
   /** The unit that has started it last, if that did not attach to it. */
   get detachedBy(): UnitName | undefined {
     return this.starter?.detaches ? this.starter.unit : undefined
+  }
+
+  /** Whoever asks a real engine about a container waits for the end of its start. */
+  get isUpOrStarting(): boolean {
+    return this.state === 'running' || this.isStarting
   }
 
   get isInit(): boolean {
@@ -166,6 +180,7 @@ export class Container implements Place {
       this.exitCode = LOST_CODE
     }
     this.program = undefined
+    this.isStarting = false
     this.isRemoved = false // what the engine still has was not removed
     this.starter = undefined
     this.answering = null

@@ -43,14 +43,26 @@ const REMOVE_MS = [5, 20] as const
 const RESTART_MS = 100
 const RESTART_MOST_MS = 60_000
 
-const NETWORKS = ['bridge', 'host', 'none', 'default'] as const
+/** What `prune` goes by, of a network or a volume. */
+export interface Kept {
+  readonly madeAt: number
+  /** `key` or `key=value` */
+  readonly labels: readonly string[]
+}
+
+const NETWORKS: readonly string[] = ['bridge', 'host', 'none', 'default']
+
+export const isPredefined = (network: string): boolean => NETWORKS.includes(network)
+
+/** Whether a container or a volume may be called so. */
+export const isName = (name: string): boolean => /^[a-zA-Z0-9][a-zA-Z0-9_.-]+$/.test(name) || isUnknown(name)
 
 export class Engine {
   readonly #parts: EngineParts
   readonly #containers = new Map<string, Container>()
   readonly images: Images
-  readonly networks = new Set<string>(NETWORKS)
-  readonly volumes = new Set<string>()
+  readonly networks = new Map<string, Kept>(NETWORKS.map((name) => [name, { madeAt: 0, labels: [] }]))
+  readonly volumes = new Map<string, Kept>()
 
   constructor(parts: EngineParts) {
     this.#parts = parts
@@ -60,6 +72,24 @@ export class Engine {
   /** In the order in which they were made. */
   get containers(): readonly Container[] {
     return [...this.#containers.values()]
+  }
+
+  now(): number {
+    return this.#parts.clock.now()
+  }
+
+  /** Whether a container runs in this network. One that is stopped does not keep it from being removed. */
+  hasEndpoints(network: string): boolean {
+    return this.containers.some(({ isUpOrStarting, networks }) => isUpOrStarting && networks.has(network))
+  }
+
+  /** Whether any container has this volume. */
+  mounts(volume: string): boolean {
+    return this.containers.some(({ made }) => made.volumes.includes(volume))
+  }
+
+  addVolume(name: string, labels: readonly string[] = []): void {
+    if (!this.volumes.has(name)) this.volumes.set(name, { madeAt: this.now(), labels })
   }
 
   /** By its name, its id or the beginning of that. */
@@ -76,9 +106,9 @@ export class Engine {
     if (refused !== undefined) return refused
     const missing = request.needs.find((needed) => !this.find(needed))
     if (missing !== undefined) return `No such container: ${missing}`
-    const container = new Container(id, name, request, this.#parts.ports)
+    const container = new Container(id, name, request, this.now(), this.#parts.ports)
     this.#containers.set(name, container)
-    for (const volume of request.volumes) this.volumes.add(volume)
+    for (const volume of request.volumes) this.addVolume(volume)
     return container
   }
 
@@ -98,7 +128,9 @@ export class Engine {
     container.starter = starter
     if (starter) container.mainOf = starter.isMain ? starter.unit : undefined
     container.isFenced = false
+    container.isStarting = true
     this.#parts.clock.after(this.#parts.random.between(...START_MS), () => {
+      container.isStarting = false
       if (container.isRemoved) return answer('container is marked for removal and cannot be started')
       if (container.state === 'running') return answer()
       container.stoppedByHand = false
@@ -172,7 +204,7 @@ export class Engine {
   }
 
   #problemWith(name: string): string | undefined {
-    if (!/^[a-zA-Z0-9][a-zA-Z0-9_.-]+$/.test(name) && !isUnknown(name)) {
+    if (!isName(name)) {
       return `Invalid container name (${name}), only [a-zA-Z0-9][a-zA-Z0-9_.-] are allowed`
     }
     const other = this.#containers.get(name)
@@ -184,13 +216,9 @@ export class Engine {
 
   /** Returns why it cannot run. */
   #startNow(container: Container): string | undefined {
-    const { argv, environment, image, network, unit } = container.made
-    const other = /^container:(.*)$/.exec(network)?.[1]
-    if (other === undefined ? !this.networks.has(network) : this.find(other)?.state !== 'running') {
-      return other === undefined
-        ? `network ${network} not found`
-        : `cannot join network of a non running container: ${other}`
-    }
+    const { argv, environment, image, unit } = container.made
+    const lacking = this.#lackingFor(container)
+    if (lacking !== undefined) return lacking
     const taken = container.publish()
     if (taken) return portTaken(container, taken, this.#publishes(taken))
     container.state = 'running'
@@ -219,6 +247,16 @@ export class Engine {
     if (container.mainOf !== undefined) this.#parts.observer.mainContainer?.('up', container.mainOf, container)
     container.program.begin()
     return undefined
+  }
+
+  #lackingFor({ made, networks }: Container): string | undefined {
+    const isDown = (name: string): boolean => this.find(name)?.isUpOrStarting !== true
+    const other = /^container:(.*)$/.exec(made.network)?.[1]
+    if (other !== undefined && isDown(other)) return `cannot join network of a non running container: ${other}`
+    const network = networks.values().find((name) => !this.networks.has(name))
+    if (network !== undefined) return `network ${network} not found`
+    const joined = made.joins.find(isDown)
+    return joined && `Cannot link to a non running container: /${joined}`
   }
 
   #ended(container: Container, exit: Exit): void {

@@ -12,6 +12,10 @@ type Filter = (row: Row, value: string, all: readonly Row[]) => boolean
 
 const has = (list: string | undefined, value: string): boolean => list?.split(',').includes(value) === true
 
+/** @param wanted `key` or `key=value` */
+export const hasLabel = (labels: readonly string[], wanted: string): boolean =>
+  labels.some((each) => `${each}=`.startsWith(`${wanted}=`))
+
 const indexOf = (all: readonly Row[], name: string): number =>
   all.findIndex(({ ID, Names }) => Names === name || ID === name)
 
@@ -22,8 +26,8 @@ const FILTERS: ReadonlyMap<string, Filter> = new Map<string, Filter>([
   ['exited', (row, value) => row['State'] === 'exited' && row['State.ExitCode'] === value],
   ['health', (row, value) => row['Status']?.includes(value === 'starting' ? value : `(${value})`) === true],
   ['ancestor', (row, value) => tagged(row['Image'] ?? '') === tagged(value)],
-  ['label', (row, value) => (row['Labels'] ?? '').split(',').some((each) => `${each}=`.startsWith(`${value}=`))],
-  ['network', (row, value) => row['Networks'] === value],
+  ['label', (row, value) => hasLabel((row['Labels'] ?? '').split(','), value)],
+  ['network', (row, value) => has(row['Networks'], value)],
   ['volume', (row, value) => has(row['Mounts'], value)],
   ['publish', (row, value) => row['Ports']?.includes(`:${value.replace(/\/.*/, '')}->`) === true],
   ['before', (row, value, all) => indexOf(all, value) >= 0 && all.indexOf(row) > indexOf(all, value)],

@@ -19,7 +19,7 @@ const CAPABILITIES = `
 const CAPABILITY = new RegExp(`^(?:CAP_)?(?:${CAPABILITIES.trim().split(/\s+/).join('|')})$`, 'i')
 
 /** The client also knows the other names of three of them. */
-const SIGNAL = {
+export const SIGNAL = {
   test: (value: string) =>
     signalNamed(value.toUpperCase()) !== undefined || /^(?:(?:SIG)?(?:CLD|IOT|POLL))?$/i.test(value),
 }
@@ -40,8 +40,8 @@ const FORMS: readonly (readonly [flags: string, form: Pick<RegExp, 'test'>, expe
   ['add-host', /^[^:=]+[:=]./, 'a name and an address'],
   ['env label', /^[^=]/, 'a name, and perhaps =value'],
   ['dns', IP_ADDRESS, 'an IP address'],
+  ['subnet ip-range', /^[^/]+\/\d+(?:,|$)/, 'an address and the length of its prefix, such as 10.9.0.0/24'],
   ['ulimit', /^\w+=-?\d+(?::-?\d+)?$/, 'a name and its limit, such as nofile=1024'],
-  ['mount', /(?:^|,)"?(?:target|dst|destination)=\/./i, 'a target= with an absolute path'],
   ['tmpfs', /^\/./, 'an absolute path'],
   ['expose', /^\d+(?:-\d+)?(?:\/\w*)?$/, 'a port of the container alone: --publish takes two'],
   ['pid', /^(?:host|container:.+)?$/, 'host or container:NAME'],
@@ -68,4 +68,20 @@ const BY_FLAG = new Map(FORMS.flatMap(([flags, ...rule]) => flags.split(' ').map
 export function expectedOf(flag: string, value: string): string | undefined {
   const [form, expected] = BY_FLAG.get(flag) ?? []
   return form?.test(value) ? undefined : expected
+}
+
+const UNIT_MS: Readonly<Record<string, number>> = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000 }
+
+/** A length of time as Go has it, `1m30s`, in milliseconds. Undefined: it is none. */
+export function spanOf(text: string): number | undefined {
+  if (!LENGTH.test(text)) return undefined
+  const parts = [...text.matchAll(/([\d.]+)(\D+)/g)]
+  return parts.reduce((sum, [, count, unit = '']) => sum + Number(count) * (UNIT_MS[unit] ?? 0), 0)
+}
+
+/** `512m`. 0: it is no size, as `-1` for no limit. */
+export function bytesOf(text: string): number {
+  if (!SIZE.test(text)) return 0
+  const [unit = 'b'] = /[kmgtp]/.exec(text.toLowerCase()) ?? []
+  return Number.parseFloat(text) * 1_024 ** 'bkmgtp'.indexOf(unit)
 }

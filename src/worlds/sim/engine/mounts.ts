@@ -18,14 +18,30 @@ export function checkMounts(values: ParsedFlags['values']): void {
   if (twice !== undefined) throw new FlagsInvalid(`Duplicate mount point: ${twice}`)
 }
 
+/** The volumes that have a name. */
+export const volumesIn = (values: ParsedFlags['values']): readonly string[] => [
+  ...(values.get('volume') ?? []).flatMap((volume) => /^\w[\w.-]*(?=:)/.exec(volume) ?? []),
+  ...(values.get('mount') ?? [])
+    .map(fieldsOf)
+    .flatMap(({ type, source }) => (type === 'volume' && source ? source : [])),
+]
+
+function fieldsOf(mount: string): Readonly<Record<'type' | 'source' | 'target', string>> {
+  const field = (names: string): string => new RegExp(`(?:^|,)"?(?:${names})=([^,"]*)`, 'i').exec(mount)?.[1] ?? ''
+  return {
+    type: field('type').toLowerCase() || 'volume',
+    source: field('source|src'),
+    target: field('target|dst|destination'),
+  }
+}
+
 /** @throws FlagsInvalid */
 function targetOf(mount: string): string {
-  const field = (names: string): string | undefined =>
-    new RegExp(`(?:^|,)"?(?:${names})=([^,"]*)`, 'i').exec(mount)?.[1]
-  const [type, source] = [field('type')?.toLowerCase() ?? 'volume', field('source|src')]
+  const { type, source, target } = fieldsOf(mount)
   if (type === 'bind' && !source) throw new FlagsInvalid(`--mount ${mount} has no source=`)
-  if (type === 'volume' && source?.includes('/')) {
+  if (type === 'volume' && source.includes('/')) {
     throw new FlagsInvalid(`"${source}" is no name of a volume: a directory of the machine takes type=bind`)
   }
-  return field('target|dst|destination') ?? ''
+  if (!/^\/./.test(target)) throw new FlagsInvalid(`--mount ${mount} has no target= with an absolute path`)
+  return target
 }

@@ -43,7 +43,7 @@ function queried(engine: Engine, name: string, flags: ParsedFlags, unit: UnitNam
     }
     case 'network':
     case 'volume': {
-      const rows = [...(name === 'network' ? engine.networks : engine.volumes)].map((ID) => ({ ID, Name: ID }))
+      const rows = [...(name === 'network' ? engine.networks : engine.volumes).keys()].map((ID) => ({ ID, Name: ID }))
       return first === 'ls' ? listed(filtered(rows, filters), '{{.Name}}', flags) : undefined
     }
     case 'inspect':
@@ -54,7 +54,7 @@ function queried(engine: Engine, name: string, flags: ParsedFlags, unit: UnitNam
   }
 }
 
-function rowOf({ id, name: kept, made, state, exitCode, answering }: Container, unit: UnitName): Row {
+function rowOf({ id, name: kept, made, networks, state, exitCode, answering }: Container, unit: UnitName): Row {
   const name = nameSeenBy(unit, kept)
   // its image may have a check, for which a script waits
   const running = answering === 'silent' ? 'Up (health: starting)' : 'Up (healthy)'
@@ -65,7 +65,7 @@ function rowOf({ id, name: kept, made, state, exitCode, answering }: Container, 
   return {
     ...{ ID: id, Id: id, Names: name, Name: `/${name}`, Image: made.image, Labels: made.labels.join(',') },
     ...{ State: state, Status: words[state], Ports: ports.join(', '), 'State.Status': state },
-    ...{ Networks: made.network, Mounts: made.volumes.join(',') },
+    ...{ Networks: [...networks].join(','), Mounts: made.volumes.join(',') },
     ...{ 'State.Running': `${state === 'running'}`, 'State.ExitCode': `${exitCode}` },
   }
 }

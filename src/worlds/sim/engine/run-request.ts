@@ -1,12 +1,15 @@
 // What `docker run` and `docker create` ask for.
 
+import { isVariable } from '../../../fleet/manager/read/wrappers.ts'
 import { signalNamed } from '../../../fleet/manager/signals.ts'
 import { FlagsInvalid, RUN_FLAGS } from '../../docker-flags.ts'
 import type { Order } from '../programs/running.ts'
 import { isUnknown, nameIn } from '../programs/unknown.ts'
+import { checkTogether } from './at-odds.ts'
 import type { ContainerRequest, RestartPolicy } from './container.ts'
+import { spanOf } from './flag-values.ts'
 import { checkedFlags } from './flags.ts'
-import { checkMounts } from './mounts.ts'
+import { checkMounts, volumesIn } from './mounts.ts'
 import { parsePublish } from './publish.ts'
 import { imageNamed } from './replies.ts'
 
@@ -25,7 +28,8 @@ const STOP_MS = 10_000
 
 /** @throws FlagsInvalid */
 export function runRequest(args: readonly string[], { environment, unit }: Order): RunRequest {
-  const { on, rest, values } = checkedFlags(args, RUN_FLAGS)
+  const flags = checkedFlags(args, RUN_FLAGS)
+  const { on, rest, values } = flags
   const all = (flag: string): readonly string[] => values.get(flag) ?? []
   const last = (flag: string): string | undefined => all(flag).at(-1)
   /** What has to make sense. A name may be any word. */
@@ -40,8 +44,13 @@ export function runRequest(args: readonly string[], { environment, unit }: Order
   const name = last('name')?.replace(/^\//, '')
   const entrypoint = last('entrypoint')
   const network = known('network') ?? known('net') ?? 'bridge'
+  const isWhole = !args.some(isVariable)
   checkMounts(values)
+  checkTogether(flags, network, isWhole)
+  // in any other network a link is only another name
+  const hasLinks = isWhole && /^(?:bridge|default)$/.test(last('network') ?? last('net') ?? 'bridge')
   const sharing = [...all('pid'), ...all('ipc')].flatMap((mode) => /^container:(.+)/.exec(mode)?.[1] ?? [])
+  const joins = containersIn([...sharing, ...(hasLinks ? all('link') : [])])
   const publishes = network === 'host' ? [] : all('publish').flatMap(parsePublish)
   return {
     container: {
@@ -56,11 +65,10 @@ export function runRequest(args: readonly string[], { environment, unit }: Order
       network,
       hasInit: on.has('init'),
       labels: all('label'),
-      volumes: all('volume').flatMap((mount) => /^\w[\w.-]*(?=:)/.exec(mount) ?? []),
-      needs: [...all('volumes-from'), ...all('link'), ...sharing]
-        .map((needed) => needed.replace(/:.*$/, ''))
-        .filter((needed) => !isUnknown(needed)),
-      healthMs: last('health-cmd') === undefined ? undefined : (spanOf(last('health-interval')) ?? HEALTH_MS),
+      volumes: volumesIn(values),
+      needs: [...containersIn(all('volumes-from')), ...joins],
+      joins,
+      healthMs: last('health-cmd') === undefined ? undefined : spanOf(last('health-interval') ?? '') || HEALTH_MS,
       stopSignal: signalName(known('stop-signal') ?? 'TERM'),
       stopMs: known('stop-timeout') === undefined ? STOP_MS : Number(known('stop-timeout')) * 1_000,
     },
@@ -70,6 +78,10 @@ export function runRequest(args: readonly string[], { environment, unit }: Order
     needsTerminal: on.has('interactive') && on.has('tty'),
   }
 }
+
+/** Of values such as `db:sql`, those that are known. */
+const containersIn = (values: readonly string[]): readonly string[] =>
+  values.map((value) => value.replace(/:.*$/, '')).filter((name) => !isUnknown(name))
 
 /** By the values of `--env`: a name alone hands on what the client has. */
 export const variablesGiven = (values: readonly string[], ofClient: Order['environment']): Order['environment'] =>
@@ -98,13 +110,4 @@ function restartPolicy(text: string): RestartPolicy {
     default:
       throw new FlagsInvalid(`invalid restart policy: unknown policy '${kind}'`)
   }
-}
-
-const UNIT_MS: Readonly<Record<string, number>> = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000 }
-
-/** A length of time as Go has it: `1m30s`. */
-function spanOf(text: string | undefined): number | undefined {
-  const parts = [...(text ?? '').matchAll(/(\d+(?:\.\d+)?)(ms|s|m|h)/g)]
-  if (parts.length === 0) return undefined
-  return parts.reduce((sum, [, count, unit]) => sum + Number(count) * (UNIT_MS[unit ?? ''] ?? 0), 0)
 }

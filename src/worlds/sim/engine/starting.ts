@@ -1,6 +1,8 @@
 // The commands of `docker` that run something.
 
+import { FlagsInvalid } from '../../docker-flags.ts'
 import { A_STEP, codeOf, NOWHERE, type Watcher } from '../programs/running.ts'
+import { isUnknown } from '../programs/unknown.ts'
 import type { DockerClient } from './client.ts'
 import type { Container } from './container.ts'
 import { tagged } from './images.ts'
@@ -68,6 +70,7 @@ export function startAttached(client: DockerClient, container: Container): void 
 export function exec(client: DockerClient, args: readonly string[]): void {
   const { on, rest, values } = flagsOf('exec', args)
   const [name, ...argv] = atLeastOne(rest)
+  if (argv.length === 0 && !args.some(isUnknown)) throw new FlagsInvalid('"docker exec" requires at least 2 arguments.')
   const container = client.find(name)
   if (container?.state !== 'running') return finish(client, notRunning(name, container))
   if (on.has('detach')) return client.end(0)

@@ -7,7 +7,7 @@ import { type Functions, type Node, partsOf, withoutAssignments } from './syntax
 
 const MORE_THAN_CLEARING: ReadonlySet<Node['kind']> = new Set(['background', 'for', 'function', 'loop'])
 const BRIEF = /^(?:|\[\[?|echo|exit|export|false|local|return|test|trap|true|unset)$/
-const BRIEF_OF_DOCKER = /^(?:container-inspect|image-prune|inspect|kill|network|prune|ps|rm|rmi|stop|system|volume)$/
+const BRIEF_OF_DOCKER = /^(?:container-inspect|\w+-prune|inspect|kill|network|ps|rm|rmi|stop|system|volume)$/
 
 /** A longer sleep is what keeps a unit up. */
 const MOST_PAUSE_SECONDS = 60

@@ -70,6 +70,8 @@ function printedBy(argv: readonly string[], around: Surroundings, input?: readon
   switch (name) {
     case 'true':
       return printed()
+    case 'yes':
+      return printed(args.join(' ') || 'y') // as many answers as any command here asks for
     case 'head':
     case 'tail': {
       const count = Number(/^-(?:n ?)?([1-9]\d*)$/.exec(args.join(' '))?.[1])

@@ -20,6 +20,8 @@ export interface Scope {
   readonly jobs: Jobs
   /** The lines that `read` has yet to get; undefined: they are not known. */
   input?: string[] | undefined
+  /** Another command writes to its input. */
+  isPiped?: boolean
   /** `$?` */
   status: number
   /** `$!` */

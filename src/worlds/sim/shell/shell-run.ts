@@ -158,9 +158,15 @@ export class ShellRun implements Running {
     for (const child of children) child.signal(signal)
   }
 
-  #launch({ argv, environment, job, manner }: Launch, done: Done): void {
+  #launch({ argv, environment, isPiped, job, manner }: Launch, done: Done): void {
     if (this.#order.startsBy === 'notify' && SAYS_READY.test(argv.join(' '))) this.#hasStarted()
-    const order: Order = { ...this.#order, argv, environment, ...(manner === 'step' && A_STEP) }
+    const order: Order = {
+      ...this.#order,
+      argv,
+      environment,
+      ...(isPiped && { isPiped }),
+      ...(manner === 'step' && A_STEP),
+    }
     const replaces = manner === 'last' && this.#scope.traps.size === 0
     let printed: string | undefined
     const watcher: Watcher = {

@@ -22,6 +22,7 @@ export interface Launch {
   readonly environment: Readonly<Record<string, string>>
   readonly manner: RunMode
   readonly job: Job | undefined
+  readonly isPiped: boolean
 }
 
 /** What a shell and its subshells have in common: shell-run.ts. */
@@ -125,7 +126,13 @@ export class Shell implements Commands {
     for (const word of words.slice(0, -own.length)) this.#assign(word, environment)
     return argv.length === 0
       ? undefined
-      : { argv, environment: Object.fromEntries(environment), manner, job: this.#within?.job }
+      : {
+          argv,
+          environment: Object.fromEntries(environment),
+          manner,
+          job: this.#within?.job,
+          isPiped: this.scope.isPiped === true,
+        }
   }
 
   #command(what: Launch, flow: Flow, done: Done): void {
