@@ -35,6 +35,14 @@ describe('a job of which nothing is known', () => {
     expect(noteOf('assumed', job(command))).toBe(`taken for a job that ends well at once: ${program} (job.service)`)
   })
 
+  test("so is an image's own program before a start, which may be a server", () => {
+    const before = (command: string) => [start('web.service', `/usr/bin/app\nExecStartPre=/usr/bin/docker ${command}`)]
+    expect(noteOf('assumed', before('run --rm postgres'))).toBe(
+      'taken for a job that ends well at once: postgres (web.service)',
+    )
+    expect(noteOf('assumed', before('run --rm shop migrate'))).toBeUndefined()
+  })
+
   test('but not where the trial says how it ends, or all know', () => {
     const apps = { '/opt/bin/backup': { ends: { afterMs: 5_000, code: 0 } } }
     expect(noteOf('assumed', job('/opt/bin/backup'), { apps })).toBeUndefined()

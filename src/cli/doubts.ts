@@ -2,6 +2,7 @@
 // small keeps names of what it could do without.
 
 import { doubtsOf } from '../fleet/ctl/check.ts'
+import { commandsOf } from '../fleet/manager/read/commands.ts'
 import { isOnEveryMachine } from '../fleet/manager/read/machine-units.ts'
 import { type MachineOrder, machineOrdersOf } from '../fleet/manager/read/machine-orders.ts'
 import { orderCircleOf } from '../fleet/manager/read/order.ts'
@@ -19,6 +20,7 @@ import { closestName } from '../runtime/meant.ts'
 import type { Schedule } from '../schedule/schedule.ts'
 import { doubtfulChannels } from '../schedule/slips.ts'
 import { doubtsOfZincati } from '../schedule/zincati-steps.ts'
+import { flagBehindImage } from './flags-behind-image.ts'
 import { windowsOfNoLength } from './no-length.ts'
 
 /**
@@ -39,10 +41,11 @@ export function doubtsAbout(written: Schedule, played: Schedule): readonly strin
   ]
 }
 
-/** What fleet or systemd pass over in a unit's file. */
+/** What fleet, systemd or docker pass over in a unit's file. */
 export const doubtsOfUnit = (unit: string, options: readonly UnitOption[]): readonly string[] => [
   ...doubtsOf(options).map(({ text }) => text),
   ...passedOverBySystemd(unit, options),
+  ...commandsOf({ name: anInstanceOf(unit), options }).flatMap(flagBehindImage),
   ...options.flatMap((option) => startedByMachine(unit, option)),
   ...ofOrders(unit, options),
 ]

@@ -1,7 +1,7 @@
 // Commands that fail on what they made themselves at an earlier start. Such a unit runs until its machine reboots. No simulated machine
 // keeps files, so only the unit's own file can tell.
 //
-// Source: mkdir(1), ln(1), useradd(8), groupadd(8).
+// Source: mkdir(1), ln(1), useradd(8), groupadd(8), docker-run(1).
 
 import type { CommandLine } from './command-line.ts'
 import { type Command, programName } from './commands.ts'
@@ -40,9 +40,18 @@ export function worksOnlyOnce(definition: Definition | Unusable, commands: reado
 
 function remarkOn({ argv: [path = '', ...args], ignoresFailure }: CommandLine): readonly string[] {
   const program = programName(path)
+  if (ignoresFailure) return []
+  if (program === 'docker') return ofIdFile(args)
   const maker = MAKERS.get(program)
-  if (ignoresFailure || !maker?.failsAgain(args)) return []
+  if (!maker?.failsAgain(args)) return []
   return [
     `${[program, ...args].join(' ')} fails on what an earlier start has made, as after a reboot: expected ${maker.remedy}`,
   ]
+}
+
+/** Docker leaves the file, also with `--rm`. One in a directory below /run may go with its unit, by `RuntimeDirectory=`. */
+function ofIdFile(args: readonly string[]): readonly string[] {
+  const path = /(?:^| )--cidfile[ =](\S+)/.exec(args.join(' '))?.[1] ?? ''
+  const stays = isKept(path) || /^(?:\/var)?\/run\/[^/$]+$/.test(path)
+  return stays ? [`--cidfile ${path} fails on the file of an earlier start: expected an rm -f of it before`] : []
 }

@@ -60,6 +60,17 @@ test.each([
 )
 
 test.each([
+  ['--cidfile=%t/%p.cid', '/run/web.cid'],
+  ['--rm --cidfile /var/lib/web/id', '/var/lib/web/id'],
+])('a container with %j is made only once', (flags, path) =>
+  expect(said(`ExecStartPre=/usr/bin/docker create ${flags} nginx`)).toEqual([
+    `--cidfile ${path} fails on the file of an earlier start: expected an rm -f of it before`,
+  ]),
+)
+
+test.each([
+  'ExecStartPre=/bin/rm -f /run/web.cid\nExecStartPre=/usr/bin/docker create --cidfile /run/web.cid nginx',
+  'RuntimeDirectory=web\nExecStartPre=/usr/bin/docker create --cidfile /run/web/id nginx',
   'ExecStartPre=/bin/mkdir -vp /srv/a\nExecStartPre=/bin/mkdir --parents /srv/b\nExecStartPre=-/bin/mkdir /srv/c',
   'ExecStartPre=/bin/ln -snf /srv/a /etc/a\nExecStartPre=/bin/ln -s --backup /srv/b /etc/b',
   'ExecStartPre=/bin/mkdir /run/web\nExecStartPre=/bin/ln -s /srv/a /tmp/a',

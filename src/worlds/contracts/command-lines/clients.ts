@@ -55,6 +55,7 @@ export function clientPromises(bench: () => CommandBench): void {
 
   promise('`docker start -a` ends with its container, and `docker start` at once', bench, async (on) => {
     await on.all('0 create --name web IMAGE sleep 100', '0 start web', '0 kill web')
+    await on.all('125 create -d IMAGE true', '0 create --name job IMAGE false', '1 start -i job')
     const client = await on.docker('start -a web')
     await on.runs('web')
     await on.all('0 kill --signal=KILL web')

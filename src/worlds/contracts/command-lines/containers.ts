@@ -7,6 +7,7 @@ export function containerPromises(bench: () => CommandBench): void {
   promise('`docker run` ends as what runs in the container', bench, async (on) => {
     await on.all('0 run --rm IMAGE true', '1 run --rm IMAGE false')
     await on.all('0 run IMAGE sleep 0.1', '0 run --rm --entrypoint /bin/true IMAGE x')
+    expect(await on.script('docker run --rm --entrypoint "sh -c" IMAGE true')).toBe(127)
   })
 
   promise('also where that ends as soon as it has begun', bench, async (on) => {
@@ -66,6 +67,25 @@ export function containerPromises(bench: () => CommandBench): void {
     await on.runs('web')
     await on.all('0 stop --time=60 web')
     expect(await client.exit).toMatchObject({ kind: 'exited', code: 143 })
+  })
+
+  promise('one with `--rm` outlasts `docker restart`, and so does its client', bench, async (on) => {
+    const client = await on.docker('run --rm --name web IMAGE sleep 100')
+    await on.runs('web')
+    await on.all('0 restart -t 0 web', '0 exec web true')
+    await on.all('0 top web -ef', '0 kill web')
+    expect(await client.exit).toMatchObject({ kind: 'exited', code: 137 })
+    await on.all('1 inspect web')
+  })
+
+  promise('one that its policy is about to start again is neither removed nor pruned', bench, async (on) => {
+    expect(await on.script('docker run -d --name web --restart always IMAGE false; sleep 1')).toBe(0)
+    await on.all('1 rm web', '0 container prune -f', '0 stop web', '0 rm web')
+  })
+
+  promise('a shell stays while its input is open', bench, async (on) => {
+    await on.all('0 run -di --name a1 IMAGE sh', '0 run -dt --name a2 IMAGE cat', '0 run -d --name a3 IMAGE sh')
+    await on.all('0 run --rm -i IMAGE sh', '0 wait a3', '0 exec a1 true', '0 exec a2 true')
   })
 
   promise('what is not there can be neither started nor stopped', bench, async (on) => {

@@ -23,6 +23,7 @@ export function objectPromises(bench: () => CommandBench): void {
   promise('networks, volumes and images are removed by each name that is given', bench, async (on) => {
     await on.all('0 network create --ipam-opt a=b shop', '0 network create two', '1 network rm shop nothing two')
     await on.all('1 network inspect shop', '1 network inspect two', '1 network rm bridge')
+    await on.all('0 inspect bridge', '1 inspect --type volume bridge', '0 run --rm --net name=bridge IMAGE true')
     await on.all(
       '0 run --mount src=v1,dst=/a --name old IMAGE true',
       '0 volume create v2',

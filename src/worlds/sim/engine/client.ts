@@ -98,12 +98,16 @@ export class DockerClient implements Running {
     this.#attached = container
   }
 
-  /** Ends when the container does, with its exit code; until then it answers as that does. */
+  /** Ends when the container does, or with `--rm` when that is removed, with its exit code; until then it answers as that does. */
   follow(container: Container): void {
     if (container.toldEnd) return this.#end(container.toldEnd) // its script was over as soon as it had begun
     const watcher: Watcher = {
       answers: (how) => this.#watcher.answers(how),
-      ended: (exit) => this.#end(exit),
+      ended: (exit) => {
+        if (!container.made.removes || !container.comesBack) return this.#end(exit)
+        container.watchers.add(watcher)
+        this.prepare()
+      },
     }
     container.watchers.add(watcher)
     this.#following = [...this.#following, { container, watcher }]

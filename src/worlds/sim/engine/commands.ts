@@ -29,25 +29,11 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   start: (client, args) => {
     const { on, rest } = flagsOf('start', args)
     const [first] = rest.map((name) => client.find(name))
-    if (first && rest.length === 1 && on.has('attach')) return startAttached(client, first)
+    if (first && rest.length === 1 && (on.has('attach') || on.has('interactive'))) return startAttached(client, first)
     each(client, rest, (container, answer) => client.engine.start(container, client.starter(true), answer))
   },
-  stop: (client, args) => {
-    const { rest, values } = flagsOf('stop', args)
-    const seconds = (values.get('time') ?? values.get('timeout'))?.at(-1)
-    each(client, rest, (container, answer) => {
-      const withinMs = seconds === undefined || isUnknown(seconds) ? container.made.stopMs : Number(seconds) * 1_000
-      client.engine.stop(container, withinMs, answer)
-    })
-  },
-  restart: (client, args) => {
-    const { rest } = flagsOf('restart', args)
-    each(client, rest, (container, answer) =>
-      client.engine.stop(container, container.made.stopMs, () =>
-        client.engine.start(container, container.starter, answer),
-      ),
-    )
-  },
+  stop: stopping('stop'),
+  restart: stopping('restart'),
   kill: (client, args) => {
     const { rest, values } = flagsOf('kill', args)
     const signal = signalName(values.get('signal')?.at(-1) ?? 'KILL')
@@ -137,12 +123,26 @@ function each(
   }
 }
 
+function stopping(how: 'stop' | 'restart'): Command {
+  return (client, args) => {
+    const { rest, values } = flagsOf(how, args)
+    const seconds = (values.get('time') ?? values.get('timeout'))?.at(-1)
+    each(client, rest, (container, answer) => {
+      const withinMs = seconds === undefined || isUnknown(seconds) ? container.made.stopMs : Number(seconds) * 1_000
+      client.engine[how](container, withinMs, answer)
+    })
+  }
+}
+
 function inspectAs(unsaid: string): Command {
   return (client, args) => {
     const { rest, values } = flagsOf('inspect', args)
     const type = values.get('type')?.at(-1) ?? unsaid
+    const { images, networks, volumes } = client.engine
+    const containers = { has: (name: string) => client.find(name) !== undefined }
+    const kinds = { container: containers, image: images, network: networks, volume: volumes }
     const isThere = (name: string): boolean =>
-      (type !== 'image' && client.find(name) !== undefined) || (type !== 'container' && client.engine.images.has(name))
+      Object.entries(kinds).some(([kind, all]) => (type === 'object' || type === kind) && all.has(name))
     if (!args.some(isUnknown)) atLeastOne(rest)
     const missing = rest.find((name) => !isThere(name))
     client.end(missing === undefined ? 0 : 1, `Error: No such ${type}: ${missing ?? ''}`)

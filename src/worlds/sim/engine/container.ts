@@ -6,6 +6,7 @@ import type { UnitName } from '../../../fleet/unit.ts'
 import { ANY, type PortBinding, type Ports } from '../programs/ports.ts'
 import type { Order, Place, Running, Watcher } from '../programs/running.ts'
 import type { Publish } from './publish.ts'
+import type { RestartPolicy } from './restart-policy.ts'
 
 /** What a container is made from. */
 export interface ContainerRequest {
@@ -14,6 +15,8 @@ export interface ContainerRequest {
   readonly image: string
   /** Entry point and command, as far as they were said; none: the image's own. */
   readonly argv: readonly string[]
+  /** Its `--entrypoint` is a program with arguments, and all of that is looked for as one file. */
+  readonly hasNoProgram: boolean
   readonly environment: Readonly<Record<string, string>>
   readonly unit: UnitName
   readonly publishes: readonly Publish[]
@@ -22,6 +25,10 @@ export interface ContainerRequest {
   readonly restart: RestartPolicy
   readonly network: string
   readonly hasInit: boolean
+  /** `--tty` */
+  readonly hasTerminal: boolean
+  /** `--interactive` */
+  readonly takesInput: boolean
   /** `key` or `key=value` */
   readonly labels: readonly string[]
   /** Those that have a name: they are made with it. */
@@ -42,12 +49,6 @@ export interface Starter {
   readonly detaches: boolean
 }
 
-export interface RestartPolicy {
-  readonly kind: 'no' | 'always' | 'unless-stopped' | 'on-failure'
-  /** Infinity: without end. */
-  readonly times: number
-}
-
 /** The first port that an engine assigns where none was asked for. */
 const FIRST_FREE_PORT = 32_768
 
@@ -61,6 +62,8 @@ export class Container implements Place {
   state: 'created' | 'running' | 'exited' = 'created'
   /** Its start was asked for, and is not over. */
   isStarting = false
+  /** It has ended, and is to run again: by its policy, or by `docker restart`. */
+  comesBack: 'by policy' | 'by order' | undefined
   exitCode = 0
   /** How its last run has ended, once its watchers were told. */
   toldEnd: Exit | undefined
@@ -106,6 +109,11 @@ export class Container implements Place {
   /** Whoever asks a real engine about a container waits for the end of its start. */
   get isUpOrStarting(): boolean {
     return this.state === 'running' || this.isStarting
+  }
+
+  /** A client that is attached closes it with its own, which a unit has empty; but not a terminal. */
+  get hasOpenInput(): boolean {
+    return this.made.hasTerminal || (this.made.takesInput && this.starter?.detaches !== false)
   }
 
   get isInit(): boolean {
@@ -181,6 +189,7 @@ export class Container implements Place {
     }
     this.program = undefined
     this.isStarting = false
+    this.comesBack = undefined
     this.isRemoved = false // what the engine still has was not removed
     this.starter = undefined
     this.answering = null

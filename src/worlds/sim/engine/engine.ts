@@ -1,17 +1,18 @@
 // The Docker engine of a simulated machine, as far as its clients can see it: containers by name, images, published ports.
 // What it keeps outlives the power; what runs does not. Its words are the real one's.
 //
-// Source: what `docker` 20.10 says and exits with; moby's daemon/daemon.go for what an engine does when it starts.
+// Source: what `docker` 20.10 says and exits with.
 
 import type { Exit } from '../../../fleet/manager/processes.ts'
 import type { UnitName } from '../../../fleet/unit.ts'
 import type { RandomStream } from '../../../runtime/random.ts'
 import type { Clock } from '../power-timers.ts'
-import type { PortBinding, Ports } from '../programs/ports.ts'
+import type { Ports } from '../programs/ports.ts'
 import { codeOf, exited, type Order, type Place, type Running, type Watcher } from '../programs/running.ts'
-import { isUnknown } from '../programs/unknown.ts'
-import type { Publish } from './publish.ts'
 import type { Images } from './images.ts'
+import { isName, Named } from './named.ts'
+import { portTaken } from './port-taken.ts'
+import { startsWithEngine, waitBeforeRestart } from './restart-policy.ts'
 import { Container, type ContainerRequest, type Starter } from './container.ts'
 
 /** What an engine needs of its machine. */
@@ -39,34 +40,24 @@ export type Answered = (problem?: string) => void
 /** How long it takes, in milliseconds: to start a container, and to take one away. */
 const START_MS = [100, 300] as const
 const REMOVE_MS = [5, 20] as const
-/** From one start of a container by its policy to the next: twice as long each time. */
-const RESTART_MS = 100
-const RESTART_MOST_MS = 60_000
 
-/** What `prune` goes by, of a network or a volume. */
-export interface Kept {
-  readonly madeAt: number
-  /** `key` or `key=value` */
-  readonly labels: readonly string[]
-}
-
-const NETWORKS: readonly string[] = ['bridge', 'host', 'none', 'default']
-
-export const isPredefined = (network: string): boolean => NETWORKS.includes(network)
-
-/** Whether a container or a volume may be called so. */
-export const isName = (name: string): boolean => /^[a-zA-Z0-9][a-zA-Z0-9_.-]+$/.test(name) || isUnknown(name)
+const NETWORKS = ['bridge', 'host', 'none', 'default'] as const
 
 export class Engine {
   readonly #parts: EngineParts
   readonly #containers = new Map<string, Container>()
   readonly images: Images
-  readonly networks = new Map<string, Kept>(NETWORKS.map((name) => [name, { madeAt: 0, labels: [] }]))
-  readonly volumes = new Map<string, Kept>()
+  readonly networks: Named
+  readonly volumes: Named
 
   constructor(parts: EngineParts) {
     this.#parts = parts
     this.images = parts.images
+    // a container that is stopped keeps its volumes, but not its networks
+    this.networks = new Named(parts.clock, NETWORKS, (name) =>
+      this.containers.some(({ isUpOrStarting, networks }) => isUpOrStarting && networks.has(name)),
+    )
+    this.volumes = new Named(parts.clock, [], (name) => this.containers.some(({ made }) => made.volumes.includes(name)))
   }
 
   /** In the order in which they were made. */
@@ -76,20 +67,6 @@ export class Engine {
 
   now(): number {
     return this.#parts.clock.now()
-  }
-
-  /** Whether a container runs in this network. One that is stopped does not keep it from being removed. */
-  hasEndpoints(network: string): boolean {
-    return this.containers.some(({ isUpOrStarting, networks }) => isUpOrStarting && networks.has(network))
-  }
-
-  /** Whether any container has this volume. */
-  mounts(volume: string): boolean {
-    return this.containers.some(({ made }) => made.volumes.includes(volume))
-  }
-
-  addVolume(name: string, labels: readonly string[] = []): void {
-    if (!this.volumes.has(name)) this.volumes.set(name, { madeAt: this.now(), labels })
   }
 
   /** By its name, its id or the beginning of that. */
@@ -108,7 +85,7 @@ export class Engine {
     if (missing !== undefined) return `No such container: ${missing}`
     const container = new Container(id, name, request, this.now(), this.#parts.ports)
     this.#containers.set(name, container)
-    for (const volume of request.volumes) this.addVolume(volume)
+    for (const volume of request.volumes) this.volumes.add(volume)
     return container
   }
 
@@ -141,6 +118,10 @@ export class Engine {
 
   /** Signals a container's program. */
   kill(container: Container, signal: string): string | undefined {
+    if (container.comesBack === 'by policy') {
+      this.#keepDown(container)
+      return undefined
+    }
     if (container.state !== 'running') {
       return `Cannot kill container: ${container.name}: Container ${container.id} is not running`
     }
@@ -162,21 +143,35 @@ export class Engine {
   /** Asks a container to end, and kills it when it takes longer than it may. @param withinMs below 0: as long as it takes */
   stop(container: Container, withinMs: number, answer: Answered): void {
     const { program } = container
-    container.stoppedByHand = true
+    this.#keepDown(container)
     if (!program) return answer()
     container.watchers.add({ ended: () => answer(), answers: () => {} })
     program.signal(container.made.stopSignal)
     if (withinMs >= 0) this.#parts.clock.after(withinMs, () => program.signal('KILL'))
   }
 
+  /** Stops a container and starts it again. One with `--rm` is not removed in between, and its client stays with it. */
+  restart(container: Container, withinMs: number, answer: Answered): void {
+    container.comesBack = 'by order'
+    this.stop(container, withinMs, () =>
+      this.start(container, container.starter, (problem) => {
+        if (problem !== undefined) container.comesBack = undefined
+        if (problem === undefined || !container.made.removes) return answer(problem)
+        this.remove(container, true, () => container.tellEnd(exited(container.exitCode)))
+        answer(problem)
+      }),
+    )
+  }
+
   /** Takes a container away. @param force also one that runs */
   remove(container: Container, force: boolean, answer: Answered): void {
-    if (container.state === 'running' && !force) {
+    if ((container.state === 'running' || container.comesBack) && !force) {
       return answer(
         `You cannot remove a running container ${container.id}. Stop the container before attempting removal or force remove`,
       )
     }
     container.stoppedByHand = true
+    container.comesBack = undefined
     container.isRemoved = true
     container.program?.signal('KILL')
     this.#parts.clock.after(this.#parts.random.between(...REMOVE_MS), () => {
@@ -189,11 +184,7 @@ export class Engine {
   boot(): void {
     for (const container of this.containers) {
       const { removes, restart } = container.made
-      const wanted =
-        restart.kind === 'always' ||
-        (restart.kind === 'unless-stopped' && !container.stoppedByHand) ||
-        (restart.kind === 'on-failure' && container.exitCode !== 0)
-      if (wanted && container.state !== 'created') this.#startNow(container)
+      if (container.state !== 'created' && startsWithEngine(restart, container)) this.#startNow(container)
       else if (removes) this.#forget(container)
     }
   }
@@ -201,6 +192,12 @@ export class Engine {
   /** The power goes. */
   powerOff(): void {
     for (const container of this.#containers.values()) container.loseAll()
+  }
+
+  /** Its policy does not start it again. */
+  #keepDown(container: Container): void {
+    container.stoppedByHand = true
+    if (container.comesBack === 'by policy') container.comesBack = undefined
   }
 
   #problemWith(name: string): string | undefined {
@@ -220,8 +217,9 @@ export class Engine {
     const lacking = this.#lackingFor(container)
     if (lacking !== undefined) return lacking
     const taken = container.publish()
-    if (taken) return portTaken(container, taken, this.#publishes(taken))
+    if (taken) return portTaken(container, taken, this.containers)
     container.state = 'running'
+    container.comesBack = undefined
     container.toldEnd = undefined
     const watcher: Watcher = {
       ended: (exit) => this.#ended(container, exit),
@@ -235,9 +233,10 @@ export class Engine {
       healthMs: container.made.healthMs,
       isDaemon: container.isDaemon,
       isJob: container.isJob,
+      input: container.hasOpenInput ? 'open' : undefined,
       stopSignal: container.made.stopSignal === 'TERM' ? container.signalOfUnit : container.made.stopSignal,
     }
-    container.program = this.#parts.launch(order, container, watcher)
+    container.program = container.made.hasNoProgram ? undefined : this.#parts.launch(order, container, watcher)
     if (!container.program) {
       container.free()
       container.state = 'created'
@@ -269,7 +268,7 @@ export class Engine {
     if (detachedBy !== undefined && !stoppedByHand) this.#parts.observer.detachedEnded?.(detachedBy, name, exitCode)
     if (container.mainOf !== undefined) this.#parts.observer.mainContainer?.('down', container.mainOf, container)
     const told = exited(exitCode, exit.says)
-    if (container.made.removes) {
+    if (container.made.removes && !container.comesBack) {
       this.remove(container, false, () => container.tellEnd(told))
       return
     }
@@ -278,11 +277,12 @@ export class Engine {
   }
 
   #startAgain(container: Container): void {
-    const { kind, times } = container.made.restart
-    if (container.stoppedByHand || kind === 'no' || (kind === 'on-failure' && container.exitCode === 0)) return
-    if (container.restarts >= times) return
-    const waitMs = Math.min(RESTART_MS * 2 ** container.restarts++, RESTART_MOST_MS)
+    const waitMs = waitBeforeRestart(container.made.restart, container)
+    if (waitMs === undefined) return
+    container.restarts++
+    container.comesBack = 'by policy'
     this.#parts.clock.after(waitMs, () => {
+      if (container.comesBack === 'by policy') container.comesBack = undefined
       if (container.stoppedByHand || this.#containers.get(container.name) !== container) return
       if (container.state !== 'running') this.#startNow(container)
     })
@@ -292,21 +292,7 @@ export class Engine {
     if (this.#containers.get(container.name) === container) this.#containers.delete(container.name)
   }
 
-  /** Whether a container has this very port, and not a program of the machine. */
-  #publishes({ address, port, protocol }: PortBinding): boolean {
-    const isIt = (each: Publish): boolean =>
-      each.port === port && each.protocol === protocol && each.address === address
-    return this.containers.some(({ made, state }) => state === 'running' && made.publishes.some(isIt))
-  }
-
   #newId(): string {
     return Array.from({ length: 12 }, () => this.#parts.random.below(16).toString(16)).join('')
   }
-}
-
-function portTaken({ id, name }: Container, { address, port }: PortBinding, byContainer: boolean): string {
-  const why = byContainer
-    ? `Bind for ${address}:${port} failed: port is already allocated`
-    : `Error starting userland proxy: listen tcp4 ${address}:${port}: bind: address already in use`
-  return `driver failed programming external connectivity on endpoint ${name} (${id}): ${why}`
 }

@@ -3,7 +3,7 @@
 import { flagSet } from '../../docker-flags.ts'
 import { isPrinted, isUnknown } from '../programs/unknown.ts'
 import type { Container } from './container.ts'
-import { type Engine, isPredefined } from './engine.ts'
+import type { Engine } from './engine.ts'
 import { checkedFlags } from './flags.ts'
 import { pruneCommand } from './prune.ts'
 import { type Command, exactlyOne, exactlyTwo, finish, finishEach, group, nothing } from './replies.ts'
@@ -22,19 +22,19 @@ const notFound = (name: string): string => `network ${name} not found`
 const create: Command = (client, args, command) => {
   const { rest, values } = checkedFlags(args, CREATE_FLAGS)
   const name = args.some(isUnknown) ? (rest.at(-1) ?? '') : exactlyOne(command, rest)
-  const { engine } = client
-  if (engine.networks.has(name)) return finish(client, `network with name ${name} already exists`)
-  engine.networks.set(name, { madeAt: engine.now(), labels: values.get('label') ?? [] })
+  const { networks } = client.engine
+  if (networks.has(name)) return finish(client, `network with name ${name} already exists`)
+  networks.add(name, values.get('label'))
   client.end(0)
 }
 
 const rm: Command = (client, args) => {
   const { on, rest } = checkedFlags(args, FORCE)
-  const { engine } = client
+  const { networks } = client.engine
   finishEach(client, rest, (name) => {
-    if (isPredefined(name)) return `${name} is a pre-defined network and cannot be removed`
-    if (engine.hasEndpoints(name)) return `error while removing network: network ${name} has active endpoints`
-    return engine.networks.delete(name) || on.has('force') || isPrinted(name) ? undefined : notFound(name)
+    if (networks.predefined.includes(name)) return `${name} is a pre-defined network and cannot be removed`
+    if (networks.isInUse(name)) return `error while removing network: network ${name} has active endpoints`
+    return networks.remove(name) || on.has('force') || isPrinted(name) ? undefined : notFound(name)
   })
 }
 

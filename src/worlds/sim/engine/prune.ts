@@ -4,11 +4,12 @@
 
 import { flagSet, FlagsInvalid } from '../../docker-flags.ts'
 import { isUnknown } from '../programs/unknown.ts'
-import { type Engine, isPredefined, type Kept } from './engine.ts'
+import type { Engine } from './engine.ts'
 import { hasLabel } from './filters.ts'
 import { spanOf } from './flag-values.ts'
 import { checkedFlags } from './flags.ts'
 import { tagged } from './images.ts'
+import type { Made } from './named.ts'
 import { type Command, SAYS } from './replies.ts'
 
 const FLAGS = {
@@ -19,7 +20,7 @@ const FLAGS = {
   system: flagSet('filter', 'all force volumes', { a: 'all', f: 'force' }),
 } as const
 
-type Filter = (kept: Kept) => boolean
+type Filter = (made: Made) => boolean
 
 export const pruneCommand =
   (kind: keyof typeof FLAGS): Command =>
@@ -27,14 +28,14 @@ export const pruneCommand =
     const { on, rest, values } = checkedFlags(args, FLAGS[kind])
     if (rest.some((word) => !isUnknown(word))) throw new FlagsInvalid(`"docker ${kind} prune" accepts no arguments.`)
     // it asks first, and a unit's empty input is a no
-    if (!on.has('force') && client.order.isPiped !== true && !args.some(isUnknown)) return client.end(0)
+    if (!on.has('force') && client.order.input !== 'piped' && !args.some(isUnknown)) return client.end(0)
     const { engine } = client
     const filters = (values.get('filter') ?? []).map((filter) => filterOf(filter, engine.now()))
-    const passes: Filter = (kept) => filters.every((filter) => filter(kept))
+    const passes: Filter = (made) => filters.every((filter) => filter(made))
     const takes = (what: typeof kind): boolean => kind === what || kind === 'system'
     removeStopped(engine, takes('container') ? passes : () => false, () => {
-      if (takes('network')) remove(engine.networks, passes, (name) => isPredefined(name) || engine.hasEndpoints(name))
-      if (kind === 'volume' || on.has('volumes')) remove(engine.volumes, passes, (name) => engine.mounts(name))
+      if (takes('network')) engine.networks.prune(passes)
+      if (kind === 'volume' || on.has('volumes')) engine.volumes.prune(passes)
       // neither the age of an image nor its labels are known, and none is dangling
       if (takes('image') && on.has('all') && filters.length === 0) removeImages(engine)
       client.end(0)
@@ -64,7 +65,8 @@ function filterOf(filter: string, now: number): Filter {
 
 function removeStopped(engine: Engine, passes: Filter, then: () => void): void {
   const stopped = engine.containers.filter(
-    ({ isUpOrStarting, made, madeAt }) => !isUpOrStarting && passes({ labels: made.labels, madeAt }),
+    ({ comesBack, isUpOrStarting, made, madeAt }) =>
+      !isUpOrStarting && !comesBack && passes({ labels: made.labels, madeAt }),
   )
   let open = stopped.length
   if (open === 0) return then()
@@ -73,10 +75,6 @@ function removeStopped(engine: Engine, passes: Filter, then: () => void): void {
       if (--open === 0) then()
     })
   }
-}
-
-function remove(all: Map<string, Kept>, passes: Filter, isInUse: (name: string) => boolean): void {
-  for (const [name, kept] of all) if (passes(kept) && !isInUse(name)) all.delete(name)
 }
 
 function removeImages({ containers, images }: Engine): void {

@@ -43,7 +43,7 @@ function queried(engine: Engine, name: string, flags: ParsedFlags, unit: UnitNam
     }
     case 'network':
     case 'volume': {
-      const rows = [...(name === 'network' ? engine.networks : engine.volumes).keys()].map((ID) => ({ ID, Name: ID }))
+      const rows = (name === 'network' ? engine.networks : engine.volumes).all.map((ID) => ({ ID, Name: ID }))
       return first === 'ls' ? listed(filtered(rows, filters), '{{.Name}}', flags) : undefined
     }
     case 'inspect':

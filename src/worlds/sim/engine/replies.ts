@@ -27,7 +27,7 @@ export const flagsOf = (command: string, args: readonly string[]): ParsedFlags =
   checkedFlags(args, {
     ...OTHER_FLAGS,
     short: { ...SHORT[''], ...SHORT[command] },
-    stopsAtArgument: command === 'exec',
+    stopsAtArgument: command === 'exec' || command === 'top',
   })
 
 export function atLeastOne(args: readonly string[]): readonly [string, ...string[]] {

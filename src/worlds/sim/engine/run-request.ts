@@ -6,12 +6,13 @@ import { FlagsInvalid, RUN_FLAGS } from '../../docker-flags.ts'
 import type { Order } from '../programs/running.ts'
 import { isUnknown, nameIn } from '../programs/unknown.ts'
 import { checkTogether } from './at-odds.ts'
-import type { ContainerRequest, RestartPolicy } from './container.ts'
+import type { ContainerRequest } from './container.ts'
 import { spanOf } from './flag-values.ts'
 import { checkedFlags } from './flags.ts'
 import { checkMounts, volumesIn } from './mounts.ts'
 import { parsePublish } from './publish.ts'
 import { imageNamed } from './replies.ts'
+import { restartPolicy } from './restart-policy.ts'
 
 export interface RunRequest {
   readonly container: ContainerRequest
@@ -43,7 +44,7 @@ export function runRequest(args: readonly string[], { environment, unit }: Order
   }
   const name = last('name')?.replace(/^\//, '')
   const entrypoint = last('entrypoint')
-  const network = known('network') ?? known('net') ?? 'bridge'
+  const network = networkIn(known('network') ?? known('net') ?? 'bridge')
   const isWhole = !args.some(isVariable)
   checkMounts(values)
   checkTogether(flags, network, isWhole)
@@ -57,6 +58,7 @@ export function runRequest(args: readonly string[], { environment, unit }: Order
       name: name ? nameIn(unit, name) : undefined,
       image: imageNamed(image),
       argv: entrypoint === undefined || entrypoint === '' ? command : [entrypoint, ...command],
+      hasNoProgram: entrypoint?.includes(' ') === true && !isUnknown(entrypoint),
       environment: variablesGiven(all('env'), environment),
       unit,
       publishes,
@@ -64,6 +66,8 @@ export function runRequest(args: readonly string[], { environment, unit }: Order
       restart,
       network,
       hasInit: on.has('init'),
+      hasTerminal: on.has('tty'),
+      takesInput: on.has('interactive'),
       labels: all('label'),
       volumes: volumesIn(values),
       needs: [...containersIn(all('volumes-from')), ...joins],
@@ -78,6 +82,9 @@ export function runRequest(args: readonly string[], { environment, unit }: Order
     needsTerminal: on.has('interactive') && on.has('tty'),
   }
 }
+
+/** `shop`, or `name=shop,alias=web`. */
+const networkIn = (value: string): string => /(?:^|,)name=([^,]*)/.exec(value)?.[1] ?? (value || 'bridge')
 
 /** Of values such as `db:sql`, those that are known. */
 const containersIn = (values: readonly string[]): readonly string[] =>
@@ -95,19 +102,3 @@ export const variablesGiven = (values: readonly string[], ofClient: Order['envir
 
 /** `SIGTERM`, `term` and `15` are TERM. */
 export const signalName = (text: string): string => signalNamed(text.toUpperCase()) ?? text.toUpperCase()
-
-/** @throws FlagsInvalid */
-function restartPolicy(text: string): RestartPolicy {
-  const [, kind = '', times] = /^(on-failure):(\d*)$/.exec(text) ?? /^(.*?)(?::0?)?$/s.exec(text) ?? []
-  switch (kind) {
-    case '':
-    case 'no':
-      return { kind: 'no', times: 0 }
-    case 'always':
-    case 'unless-stopped':
-    case 'on-failure':
-      return { kind, times: times === undefined || Number(times) === 0 ? Infinity : Number(times) }
-    default:
-      throw new FlagsInvalid(`invalid restart policy: unknown policy '${kind}'`)
-  }
-}

@@ -1,6 +1,6 @@
 // The commands of `docker` that run something.
 
-import { FlagsInvalid } from '../../docker-flags.ts'
+import { FlagRefused, FlagsInvalid } from '../../docker-flags.ts'
 import { A_STEP, codeOf, NOWHERE, type Watcher } from '../programs/running.ts'
 import { isUnknown } from '../programs/unknown.ts'
 import type { DockerClient } from './client.ts'
@@ -31,8 +31,11 @@ export function run(client: DockerClient, args: readonly string[]): void {
   })
 }
 
-export const create = (client: DockerClient, args: readonly string[]): void =>
-  make(client, runRequest(args, client.order), SAYS, 1, ({ id }) => client.endWith(id))
+export function create(client: DockerClient, args: readonly string[]): void {
+  const request = runRequest(args, client.order)
+  if (request.isDetached) throw new FlagRefused('unknown flag: --detach')
+  make(client, request, SAYS, 1, ({ id }) => client.endWith(id))
+}
 
 /** Makes a container, and fetches its image before that where the machine has it not. */
 function make(

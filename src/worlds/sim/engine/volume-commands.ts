@@ -2,8 +2,8 @@
 
 import { flagSet } from '../../docker-flags.ts'
 import { isPrinted, isUnknown } from '../programs/unknown.ts'
-import { isName } from './engine.ts'
 import { checkedFlags } from './flags.ts'
+import { isName } from './named.ts'
 import { pruneCommand } from './prune.ts'
 import { type Command, finish, finishEach, group, nothing } from './replies.ts'
 
@@ -20,16 +20,16 @@ const create: Command = (client, args) => {
   // other drivers have rules of their own
   const isLocal = (values.get('driver')?.at(-1) ?? 'local') === 'local' && !args.some(isUnknown)
   if (isLocal && !isName(name)) return finish(client, `"${name}" includes invalid characters for a local volume name`)
-  client.engine.addVolume(name, values.get('label'))
+  client.engine.volumes.add(name, values.get('label'))
   client.end(0)
 }
 
 const rm: Command = (client, args) => {
   const { on, rest } = checkedFlags(args, RM_FLAGS)
-  const { engine } = client
+  const { volumes } = client.engine
   finishEach(client, rest, (name) => {
-    if (engine.mounts(name)) return `remove ${name}: volume is in use`
-    return engine.volumes.delete(name) || on.has('force') ? undefined : noSuch(name)
+    if (volumes.isInUse(name)) return `remove ${name}: volume is in use`
+    return volumes.remove(name) || on.has('force') ? undefined : noSuch(name)
   })
 }
 

@@ -59,7 +59,7 @@ export function programsOf(parts: ProgramParts): Launch {
     const { argv, image } = order
     const [program = ''] = argv
     const name = programName(program)
-    if (image === undefined && (name === '' || ownSpec(specs, program)?.missing)) return undefined
+    if (image === undefined && (name === '' || isMistyped(argv) || ownSpec(specs, program)?.missing)) return undefined
     const inner = unwrapped(name, order)
     if (inner) {
       const { limit, lock, ...wrapped } = inner
@@ -95,6 +95,10 @@ export function programsOf(parts: ProgramParts): Launch {
   return launch
 }
 
+/** A blank too few or too many makes a command of what is none: `[-f /a ]`, `A = 1`. */
+const isMistyped = ([program = '', next]: readonly string[]): boolean =>
+  /^\[(?!\[?$)/.test(program) || (next === '=' && /^[A-Z_][A-Z\d_]*$/.test(program))
+
 /** What `-c` gives a shell to run, or how it ends without running anything. Neither: the script is not understood. */
 function givenTo(
   shell: string,
@@ -121,14 +125,17 @@ function appFor(order: Order, name: string, { assumed, takenForJob, specs }: Pro
   const behaviour = behaviourOf(argv.filter((word) => !isVariable(word)))
   if (behaviour) return behaviour
   if (name === 'test' || name === '[') {
-    const exit = tested(args)
+    const exit = tested(name, args)
     return { ...ENDS, ends: { afterMs: 0, code: codeOf(exit) }, isGuess: exit.isGuess === true }
   }
-  if (SHELLS.has(name) && args.length === 0) return ENDS // it reads commands from its standard input, which is empty
+  if (args.length === 0 && (SHELLS.has(name) || name === 'cat') && order.input === 'open') return FOR_EVER
+  if (args.length === 0 && SHELLS.has(name) && order.input === undefined) return ENDS
   const idles = isIdle(name, args)
   const isKnown = idles || name.startsWith('docker')
   if (image === undefined && (name === 'systemd-notify' || !isKnown)) notifies?.()
   if (image === undefined && (!isKnown || STARTS_OR_ENDS.test(name))) actsUnseen?.()
+  // an image's own program may well be a server, which would hold up all that comes after it
+  if (!(isDaemon || isJob) && image !== undefined && argv.length === 0) takenForJob(unit, image)
   if (!(isDaemon || isJob) || (idles && !ownSpec(specs, program))) return MAY_END
   const spec = specOf(specs, unit, image === undefined ? [program] : namesOfImage(image))
   if (!isDaemon || (name.startsWith('docker') && composeDetaches(argv.join(' ')))) {

@@ -32,8 +32,8 @@ export interface Order {
   readonly environment: Readonly<Record<string, string>>
   /** See Command. */
   readonly hasOtherVariables?: boolean | undefined
-  /** Another command writes to its input, which is else empty. */
-  readonly isPiped?: boolean
+  /** Its standard input: another command writes to it, or it stays open and nothing comes. Undefined: it is empty. */
+  readonly input?: 'piped' | 'open' | undefined
   /** Called for a program that may well speak to systemd. Absent: it runs in a container, and cannot. */
   readonly notifies?: () => void
   /** Called for a program on the machine that may start or end any container or process, which the simulation does not see. */

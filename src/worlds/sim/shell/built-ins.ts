@@ -19,7 +19,9 @@ const leaving =
   (leaves: 'script' | 'function'): BuiltIn =>
   ({ status }, [code = `${status}`]) => ({ exit: isUnknown(code) ? guessed(0) : exited(Number(code) & 255), leaves })
 
-const test: BuiltIn = (_, args) => ({ exit: tested(args) })
+const test =
+  (name: string): BuiltIn =>
+  (_, args) => ({ exit: tested(name, args) })
 
 function source(scope: Scope): Result {
   scope.hasOthers = true
@@ -31,9 +33,9 @@ export const BUILT_INS: Readonly<Record<string, BuiltIn>> = {
   return: leaving('function'),
   break: () => ({ ...SUCCEEDED, leaves: 'loop' }),
   continue: () => ({ ...SUCCEEDED, leaves: 'pass' }),
-  test,
-  '[': test,
-  '[[': test,
+  test: test('test'),
+  '[': test('['),
+  '[[': test('[['),
   source,
   '.': source,
   read,

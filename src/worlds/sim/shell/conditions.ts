@@ -23,11 +23,27 @@ const COMPARISONS: Readonly<Record<string, (a: string, b: string) => boolean>> =
 /** What is asked of a file, or by a regular expression. */
 const NOT_KNOWN = /^(?:-[b-mp-yA-Z]|=~)$/
 
-/** @param args what follows `test`, `[` or `[[` */
-export function tested(args: readonly string[]): Exit {
-  const words = /^\]\]?$/.test(args.at(-1) ?? '') ? args.slice(0, -1) : args
-  const code = split(words, '-o').some((each) => split(each, '-a').every(isTrue)) ? 0 : 1
+const OF_NUMBERS = /^-(?:eq|ne|[gl][te])$/
+
+/** @param name `test`, `[` or `[[` */
+export function tested(name: string, args: readonly string[]): Exit {
+  if (name === '[' && args.at(-1) !== ']') return exited(2, "[: missing `]' (it is a word of its own)")
+  const words = name === '[' ? args.slice(0, -1) : args
+  const choices = split(words, '-o').map((each) => split(each, '-a'))
+  const mistakes = name === '[[' || words.some(isUnknown) ? [] : choices.flat().flatMap(mistakeIn)
+  if (mistakes.length > 0) return exited(2, `${name}: ${mistakes[0]}`)
+  const code = choices.some((all) => all.every(isTrue)) ? 0 : 1
   return words.some((word) => isUnknown(word) || NOT_KNOWN.test(word)) ? guessed(code) : exited(code)
+}
+
+/** What a variable that is empty makes of a comparison. */
+function mistakeIn(words: readonly string[]): readonly string[] {
+  const [first = '', second = '', third = ''] = words
+  if (first === '!') return mistakeIn(words.slice(1))
+  const lacksOne = Object.hasOwn(COMPARISONS, first) || (Object.hasOwn(COMPARISONS, second) && !first.startsWith('-'))
+  if (words.length === 2 && lacksOne) return [`${first}: unary operator expected`]
+  const compared = words.length === 3 && OF_NUMBERS.test(second) ? [first, third] : []
+  return compared.filter((word) => !/^\s*[-+]?\d+\s*$/.test(word)).map((word) => `${word}: integer expression expected`)
 }
 
 function split(words: readonly string[], at: string): readonly (readonly string[])[] {
@@ -38,6 +54,7 @@ function split(words: readonly string[], at: string): readonly (readonly string[
 function isTrue(words: readonly string[]): boolean {
   const [first, second, third] = words
   if (first === undefined) return false
+  if (words.length === 1) return first !== '' // also where it looks like an operator: `[ -n $EMPTY ]`
   if (first === '!') return !isTrue(words.slice(1))
   const compare = second !== undefined && Object.hasOwn(COMPARISONS, second) ? COMPARISONS[second] : undefined
   // but a count that is known never reaches a limit that is not

@@ -43,6 +43,9 @@ export interface ShellProcess {
 
 const DECLARES = /^(?:declare|export|local|readonly|typeset)$/
 
+/** Built into bash, and programs of which nothing is known here. */
+const SETS_VARIABLES = /^(?:getopts |mapfile |readarray |printf -v$)/
+
 /** So many functions may call each other, as in dash. */
 const MOST_CALLS = 1_000
 const CALL_MS = 1
@@ -54,6 +57,8 @@ export class Shell implements Commands {
   readonly #within: { readonly job: Job | undefined } | undefined
   /** What the commands in the words of the current one have printed, by their script. */
   readonly #printed = new Map<string, readonly string[]>()
+  /** The variables that the current command cannot do without, and that are not set. */
+  readonly #lacking = new Set<string>()
 
   constructor(scope: Scope, process: ShellProcess, within?: { readonly job: Job | undefined }) {
     this.scope = scope
@@ -88,6 +93,9 @@ export class Shell implements Commands {
     if (/^"\$(?:@|\{@\})"$/.test(word)) return this.scope.args.slice(1)
     return expanded(word, {
       ...variablesOf(this.scope),
+      missed: (name, isDemanded) => {
+        if (isDemanded || this.scope.options.get('u')) this.#lacking.add(name)
+      },
       outputOf: (script) => {
         const node = parseScript(script)
         return this.#printed.get(script) ?? (node && this.outputOf(node)?.lines)
@@ -104,9 +112,12 @@ export class Shell implements Commands {
     this.#afterTraps(SUCCEEDED, (trapped) => {
       if (trapped.leaves) return done(trapped)
       this.#substitute(words.flatMap(substitutionsIn), exited(0), (exit) => {
+        this.#lacking.clear()
         const what = this.#launchOf(words, manner)
         this.#printed.clear()
-        if (what) this.#command(what, flow, done)
+        const [lacking] = this.#lacking
+        if (lacking !== undefined) done({ exit: exited(127, `${lacking}: unbound variable`), leaves: 'script' })
+        else if (what) this.#command(what, flow, done)
         else done(withoutAssignments(words).length === 0 ? { exit } : SUCCEEDED)
       })
     })
@@ -141,6 +152,7 @@ export class Shell implements Commands {
     if (body) return this.#call(body, args, what.manner, flow, done)
     const builtIn = Object.hasOwn(BUILT_INS, name) ? BUILT_INS[name] : undefined
     if (builtIn) return done(builtIn(this.scope, args) ?? SUCCEEDED)
+    this.scope.hasOthers ||= SETS_VARIABLES.test(`${name} ${args[0]}`)
     const ended: Done = (result) => this.#afterTraps(result, done)
     switch (name) {
       case 'command':

@@ -8,7 +8,7 @@ import { type Token, tokensOf } from './tokens.ts'
  * lines a shell runs those before a mistake.
  */
 const MAY_BE_RIGHT =
-  /\n|!\s*$|\b(?:time|alias)\s|\(\(|=\(|\$'|\$\(.*\bcase\b|(?:^|[;&|({!]|\b(?:(?:el)?if|while|until|do|then|else))\s*\d*[<>]/
+  /\n|!\s*(?:#|$)|\b(?:time|alias)\s|\(\(|=\(|\$'|\$\(.*\bcase\b|(?:^|[;&|({!]|\b(?:(?:el)?if|while|until|do|then|else))\s*\d*[<>]/
 
 interface CheckedScript {
   /** Absent: it is not understood. */
@@ -19,7 +19,8 @@ interface CheckedScript {
 
 export function checkedScript(text: string): CheckedScript {
   const tokens = tokensOf(text)
-  if (tokens === undefined || tokens.length === 0) return {}
+  if (tokens === undefined) return { mistake: MAY_BE_RIGHT.test(text) ? undefined : openQuoteIn(text) }
+  if (tokens.length === 0) return {}
   const tree = treeOf(tokens)
   const read: CheckedScript =
     tree instanceof NotUnderstood ? { mistake: tree.mistake } : { script: tree, mistake: straySemicolonIn(tokens) }
@@ -33,4 +34,11 @@ function straySemicolonIn(tokens: readonly Token[]): string | undefined {
     return kind === 'operator' ? text !== ')' : /^(?:do|then|else)$/.test(text) && tokens[i - 1]?.text === ';'
   })
   return before && `there is a ; after "${before.text}"`
+}
+
+/** Within brackets, comments and documents quotes go by other rules. */
+function openQuoteIn(text: string): string | undefined {
+  if (/\$[({]|[`#]|<</.test(text)) return undefined
+  const quote = /["']/.exec(text.replaceAll(/\\.|'[^']*'|"(?:\\.|[^"\\])*"/gs, ''))?.[0]
+  return quote && `a ${quote} is not closed`
 }

@@ -218,6 +218,10 @@ class Parser {
     const variable = this.#word()
     const words = this.#takes('in', 'word') ? this.#words() : ['"$@"']
     this.#passLineEnds()
+    const next = this.#peek()?.text
+    // bash takes braces for `do` and `done`
+    if (next !== undefined && next !== 'do' && next !== '{')
+      throw new NotUnderstood(`"${next}" stands where "do" is expected`)
     return { kind: 'for', variable, words, body: this.#body() }
   }
 

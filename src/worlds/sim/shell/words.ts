@@ -10,10 +10,16 @@ import { partEnd } from './tokens.ts'
 export interface Variables extends Numbers {
   /** What a script prints; undefined: that is not known. */
   readonly outputOf: (script: string) => readonly string[] | undefined
+  /** Is told of a variable that nothing has set. @param isDemanded by `${NAME:?}`, which an empty one fails too */
+  readonly missed?: (name: string, isDemanded: boolean) => void
 }
 
 /** Variables that every process has, or every bash. */
 const INHERITED = /^(?:EUID|HOME|HOSTNAME|INVOCATION_ID|LANG|LOGNAME|PATH|PPID|PWD|RANDOM|SECONDS|SHELL|UID|USER)$/
+
+/** Others that bash or systemd may set. They are empty here, and no script ends for that. */
+const MAY_BE_SET =
+  /^(?:_|BASH\w*|EPOCH\w+|FUNCNAME|IFS|LINENO|(?:HOST|MACH|OS)TYPE|OLDPWD|OPT\w+|PIPESTATUS|REPLY|SHLVL|SRANDOM|TERM|TMPDIR|\w+_(?:DIRECTORY|SOCKET|STREAM)|(?:LISTEN|MONITOR|SYSTEMD|TRIGGER|WATCHDOG)_\w+)$/
 
 /** The arguments that a word stands for: none, or several, where a variable stands in it without quotes. */
 export function expanded(word: string, variables: Variables): readonly string[] {
@@ -74,7 +80,7 @@ interface Value {
   readonly end: number
 }
 
-const VARIABLE = /\$(?:([A-Za-z_]\w*|[\d?!#@*$])|\{(\w+|[?!#@*])(?:(:?[-=+]|##?|%%?)([^}]*))?\})/y
+const VARIABLE = /\$(?:([A-Za-z_]\w*|[\d?!#@*$])|\{(\w+|[?!#@*])(?:(:?[-=+?]|##?|%%?)([^}]*))?\})/y
 
 /** The value of the variable, the command or the sum at `i`; undefined where there is none, or its value is not known. */
 function valueOf(text: string, i: number, variables: Variables): Value | undefined {
@@ -91,7 +97,11 @@ function valueOf(text: string, i: number, variables: Variables): Value | undefin
     return { text: otherwise, end }
   }
   if (operator.endsWith('+')) return { text: own ? expanded(operand, variables).join(' ') : '', end }
-  if (own === undefined) return variables.others || INHERITED.test(name) ? undefined : { text: '', end }
+  if (own === undefined && (variables.others || INHERITED.test(name))) return undefined
+  if (own === undefined ? !MAY_BE_SET.test(name) : own === '' && operator === ':?') {
+    variables.missed?.(name, operator.endsWith('?'))
+  }
+  if (own === undefined) return { text: '', end }
   if (!/[#%]/.test(operator)) return { text: own, end }
   return isUnknown(own) || isUnknown(operand) ? undefined : { text: trimmed(own, operator, operand), end }
 }
