@@ -5,6 +5,7 @@ import { JOBS, type JobPart, STATES } from '../fleet/registry/keys.ts'
 import { parseKey } from '../fleet/registry/parse-key.ts'
 import { RegistryReplay } from '../fleet/registry/replay.ts'
 import type { Event, EventOf, MachineId } from '../history/event.ts'
+import type { ENDED_WELL } from '../history/unit-ends.ts'
 import { machineOf } from './sources.ts'
 import { Homes } from './unit-homes.ts'
 import { Silences } from './unit-silences.ts'
@@ -255,7 +256,7 @@ class Life implements UnitLife {
 }
 
 const NO_PROCESS = ''
-const WELL = 'exited with 0'
+const WELL: typeof ENDED_WELL = 'exited with 0'
 
 const processKey = (machine: MachineId, process: string): string => JSON.stringify([machine, process])
 

@@ -4,6 +4,7 @@ import { composeDetaches } from '../../fleet/manager/read/compose.ts'
 import { RESTARTS } from '../../fleet/manager/read/service.ts'
 import { Settings } from '../../fleet/manager/read/settings.ts'
 import type { EventOf } from '../../history/event.ts'
+import { ENDED_WELL } from '../../history/unit-ends.ts'
 import type { View } from '../history/view.ts'
 import { placeByFleetId, upsOn } from './by-subject.ts'
 import { detachedOn } from './detached.ts'
@@ -18,7 +19,7 @@ const IN_BACKGROUND = /[^&]&\s*["']\s*$/
 export function earlyEndWords(view: View, down: EventOf<'unit.down'>): string {
   const place = placeByFleetId(down, view)
   const up = upsOn(view, place).lastUntil(down.at)
-  if (down.how !== 'exited with 0' || up === undefined) return ''
+  if (down.how !== ENDED_WELL || up === undefined) return ''
   const detached = detachedOn(view, place).firstFrom(Math.max(up.at, down.at - AT_ONCE_MS))
   if (detached !== undefined && detached.at <= down.at + AT_ONCE_MS) {
     return ` (it only detaches the container ${detached.container}: systemd watches one that is run without -d, or started with -a)`

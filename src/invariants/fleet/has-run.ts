@@ -2,6 +2,7 @@
 
 import type { Unit } from '../../fleet/unit.ts'
 import type { EventOf, MachineId } from '../../history/event.ts'
+import { ENDED_WELL } from '../../history/unit-ends.ts'
 import { CLOCK_SLACK_MS } from '../history/clock-slack.ts'
 import { isLeaving } from '../history/leaving.ts'
 import { memoised } from '../history/memo.ts'
@@ -80,7 +81,7 @@ function endedWell(view: View, down: EventOf<'unit.down'>): boolean {
     if (state.active === 'inactive') return true
   }
   // a short run may not be shown at all
-  return down.how === 'exited with 0' && states.lastUntil(off?.at ?? Infinity)?.active === 'inactive'
+  return down.how === ENDED_WELL && states.lastUntil(off?.at ?? Infinity)?.active === 'inactive'
 }
 
 export const isFailure = ({ active, sub }: EventOf<'unit.state'>): boolean =>

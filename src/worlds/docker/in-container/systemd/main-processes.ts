@@ -2,6 +2,7 @@
 
 import { constants } from 'node:os'
 import type { MachineId, ServiceFact, UnitFact } from '../../../../history/event.ts'
+import { ENDED_WELL } from '../../../../history/unit-ends.ts'
 import type { UnitName } from '../../../../fleet/unit.ts'
 import type { Properties } from './client.ts'
 
@@ -22,8 +23,6 @@ export interface MainProcess {
 
 /** How a process has ended, as waitid(2) tells. */
 const EXITED = 1
-
-const ENDED_WELL = 'exited with 0'
 
 /** systemd runs ExecStop=, or has sent the signal. It goes through both after an end that nobody asked for, too. */
 const STOPS: ReadonlySet<unknown> = new Set(['stop', 'stop-sigterm'])
