@@ -26,7 +26,7 @@ const WRONG_WORDS = [
 
 const AT_ODDS = [
   ...['-v /srv:/a -v /opt:/a', '-v /srv:/a/ --tmpfs /a', '-v /srv:/a --mount type=tmpfs,dst=/a'],
-  ...['--pid container:nobody', '--ipc container:nobody'],
+  ...['--pid container:nobody', '--ipc container:nobody', '--net bridge --net host'],
   ...['--memory-swap 1g', '-m 1g --memory-swap 512m', '-m 64m --memory-reservation 1g'],
   ...['--no-healthcheck --health-cmd true', '--log-driver journald --log-opt max-size=1m'],
 ]

@@ -20,6 +20,7 @@ const SCRIPTS: readonly (readonly [script: string, code: number | string])[] = [
   ['A=; [ $A = yes ]', 2],
   ['A=; [ yes != $A ]', 2],
   ['A=; [ "$A" -eq 0 ]', 2],
+  ['A=; [ ! $A = yes ]', 1],
   ['A=; [ ! $A -gt 3 ]', 2],
   ['A=; [ -n $A ] && [ -z $A ] && [ "$A" != a ] && [[ $A -eq 0 ]] && [ " 3" -gt -1 ]', 0],
   ['set -u; : $NOBODY_SETS_THIS; exit 3', 127],

@@ -9,6 +9,8 @@ import { bytesOf } from './flag-values.ts'
 /** A container in the network of another one has that one's name, addresses and ports. */
 const OF_OWN_NETWORK = ['publish', 'publish-all', 'expose', 'hostname', 'dns', 'add-host', 'mac-address', 'link']
 
+const STANDS_ALONE = /^(?:host$|none$|container:)/
+
 const KEEPS_NO_FILES = /^(?:journald|syslog|fluentd|gelf)$/
 
 /** @param isWhole no variable may stand for more flags @throws FlagsInvalid */
@@ -17,6 +19,12 @@ export function checkTogether({ on, values }: ParsedFlags, network: string, isWh
   const last = (flag: string): string => values.get(flag)?.at(-1) ?? ''
   const conflict = (one: string, other: string): never => {
     throw new FlagsInvalid(`conflicting options: cannot specify both --${one} and --${other}`)
+  }
+
+  const networks = new Set([...(values.get('net') ?? []), ...(values.get('network') ?? [])])
+  const [one, other] = networks
+  if (other !== undefined && networks.values().some((each) => STANDS_ALONE.test(each))) {
+    conflict(`network ${one}`, `network ${other}`)
   }
 
   const refused = network.startsWith('container:') ? OF_OWN_NETWORK : network === 'host' ? ['link'] : []

@@ -39,12 +39,16 @@ export function tested(name: string, args: readonly string[]): Exit {
 /** What a variable that is empty makes of a comparison. */
 function mistakeIn(words: readonly string[]): readonly string[] {
   const [first = '', second = '', third = ''] = words
-  if (first === '!') return mistakeIn(words.slice(1))
-  const lacksOne = Object.hasOwn(COMPARISONS, first) || (Object.hasOwn(COMPARISONS, second) && !first.startsWith('-'))
+  if (isNegated(words)) return mistakeIn(words.slice(1))
+  const lacksOne = Object.hasOwn(COMPARISONS, first) || (Object.hasOwn(COMPARISONS, second) && !/^-[a-z]$/i.test(first))
   if (words.length === 2 && lacksOne) return [`${first}: unary operator expected`]
   const compared = words.length === 3 && OF_NUMBERS.test(second) ? [first, third] : []
   return compared.filter((word) => !/^\s*[-+]?\d+\s*$/.test(word)).map((word) => `${word}: integer expression expected`)
 }
+
+/** Of three words with an operator between them, the first is compared whatever it is. */
+const isNegated = ([first, second = '', ...more]: readonly string[]): boolean =>
+  first === '!' && !(more.length === 1 && Object.hasOwn(COMPARISONS, second))
 
 function split(words: readonly string[], at: string): readonly (readonly string[])[] {
   const index = words.indexOf(at, 1)
@@ -55,7 +59,7 @@ function isTrue(words: readonly string[]): boolean {
   const [first, second, third] = words
   if (first === undefined) return false
   if (words.length === 1) return first !== '' // also where it looks like an operator: `[ -n $EMPTY ]`
-  if (first === '!') return !isTrue(words.slice(1))
+  if (isNegated(words)) return !isTrue(words.slice(1))
   const compare = second !== undefined && Object.hasOwn(COMPARISONS, second) ? COMPARISONS[second] : undefined
   // but a count that is known never reaches a limit that is not
   const areEqual = isUnknown(first) || (/^(?:[=!]?=|-eq|-ne)$/.test(second ?? '') && words.some(isUnknown))
