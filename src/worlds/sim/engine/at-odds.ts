@@ -13,30 +13,30 @@ const STANDS_ALONE = /^(?:host$|none$|container:)/
 
 const KEEPS_NO_FILES = /^(?:journald|syslog|fluentd|gelf)$/
 
+export const conflict = (one: string, other: string): FlagsInvalid =>
+  new FlagsInvalid(`conflicting options: cannot specify both --${one} and --${other}`)
+
 /** @param isWhole no variable may stand for more flags @throws FlagsInvalid */
 export function checkTogether({ on, values }: ParsedFlags, network: string, isWhole: boolean): void {
   const has = (flag: string): boolean => on.has(flag) || values.get(flag)?.some((value) => value !== '') === true
   const last = (flag: string): string => values.get(flag)?.at(-1) ?? ''
-  const conflict = (one: string, other: string): never => {
-    throw new FlagsInvalid(`conflicting options: cannot specify both --${one} and --${other}`)
-  }
 
   const networks = new Set([...(values.get('net') ?? []), ...(values.get('network') ?? [])])
   const [one, other] = networks
   if (other !== undefined && networks.values().some((each) => STANDS_ALONE.test(each))) {
-    conflict(`network ${one}`, `network ${other}`)
+    throw conflict(`network ${one}`, `network ${other}`)
   }
 
   const refused = network.startsWith('container:') ? OF_OWN_NETWORK : network === 'host' ? ['link'] : []
   const ofOwn = refused.find(has)
-  if (ofOwn !== undefined) conflict(ofOwn, `network ${network}`)
+  if (ofOwn !== undefined) throw conflict(ofOwn, `network ${network}`)
 
   const ofHealth = [...values.keys()].find((flag) => flag.startsWith('health-'))
-  if (ofHealth !== undefined && on.has('no-healthcheck')) conflict(ofHealth, 'no-healthcheck')
+  if (ofHealth !== undefined && on.has('no-healthcheck')) throw conflict(ofHealth, 'no-healthcheck')
 
   const ofFiles = values.get('log-opt')?.find((option) => /^max-(?:size|file)=/.test(option))
   if (ofFiles !== undefined && KEEPS_NO_FILES.test(last('log-driver'))) {
-    conflict(`log-opt ${ofFiles}`, `log-driver ${last('log-driver')}`)
+    throw conflict(`log-opt ${ofFiles}`, `log-driver ${last('log-driver')}`)
   }
 
   if (isUnknown(last('memory'))) return

@@ -10,7 +10,7 @@ import type { Clock } from '../power-timers.ts'
 import type { Ports } from '../programs/ports.ts'
 import { codeOf, exited, type Order, type Place, type Running, type Watcher } from '../programs/running.ts'
 import type { Images } from './images.ts'
-import { isName, Named } from './named.ts'
+import { isName, Named, networkNotThere } from './named.ts'
 import { portTaken } from './port-taken.ts'
 import { startsWithEngine, waitBeforeRestart } from './restart-policy.ts'
 import { Container, type ContainerRequest, type Starter } from './container.ts'
@@ -253,7 +253,7 @@ export class Engine {
     const other = /^container:(.*)$/.exec(made.network)?.[1]
     if (other !== undefined && isDown(other)) return `cannot join network of a non running container: ${other}`
     const network = networks.values().find((name) => !this.networks.has(name))
-    if (network !== undefined) return `network ${network} not found`
+    if (network !== undefined) return networkNotThere(network)
     const joined = made.joins.find(isDown)
     return joined && `Cannot link to a non running container: /${joined}`
   }

@@ -3,7 +3,7 @@
 import { flagSet } from '../../docker-flags.ts'
 import { isPrinted, isUnknown } from '../programs/unknown.ts'
 import { checkedFlags } from './flags.ts'
-import { tagged } from './images.ts'
+import { imageNotThere, tagged } from './images.ts'
 import { atLeastOne, type Command, exactlyOne, exactlyTwo, finish, finishEach, flagsOf, imageNamed } from './replies.ts'
 
 /** Those of the classic builder and of BuildKit. */
@@ -21,8 +21,6 @@ const COMMIT_FLAGS = flagSet('author change message', 'no-pause pause', {
   p: 'pause',
 })
 
-const noSuch = (image: string): string => `No such image: ${tagged(image)}`
-
 export const IMAGE_COMMANDS: Readonly<Record<string, Command>> = {
   pull: (client, args) => {
     const image = imageNamed(exactlyOne('pull', flagsOf('pull', args).rest))
@@ -38,18 +36,18 @@ export const IMAGE_COMMANDS: Readonly<Record<string, Command>> = {
         const why = `container ${user.id} is using its referenced image`
         return `conflict: unable to remove repository reference "${image}" (must force) - ${why}`
       }
-      return images.remove(image) || isForced || isPrinted(image) ? undefined : noSuch(image)
+      return images.remove(image) || isForced || isPrinted(image) ? undefined : imageNotThere(image)
     })
   },
   history: (client, args) => {
     const [image] = atLeastOne(flagsOf('history', args).rest)
-    finish(client, client.engine.images.has(image) ? undefined : noSuch(image))
+    finish(client, client.engine.images.has(image) ? undefined : imageNotThere(image))
   },
   tag: (client, args) => {
     const [from, to] = exactlyTwo('tag', args, checkedFlags(args, flagSet('')).rest) ?? args
     if (from === undefined || to === undefined) return client.end(0)
     const name = imageNamed(to)
-    if (!client.engine.images.has(from)) return finish(client, noSuch(from))
+    if (!client.engine.images.has(from)) return finish(client, imageNotThere(from))
     client.engine.images.add(name)
     client.end(0)
   },

@@ -72,3 +72,5 @@ export const tagged = (image: string): string => {
   const short = image.replace(/^(?:(?:index\.)?docker\.io\/)?(?:library\/)?/, '')
   return /[:@][^/]*$/.test(short) ? short : `${short}:latest`
 }
+
+export const imageNotThere = (image: string): string => `No such image: ${tagged(image)}`

@@ -12,6 +12,8 @@ export interface Made {
 /** Whether a container or a volume may be called so. */
 export const isName = (name: string): boolean => /^[a-zA-Z0-9][a-zA-Z0-9_.-]+$/.test(name) || isUnknown(name)
 
+export const networkNotThere = (name: string): string => `network ${name} not found`
+
 export class Named {
   /** Every engine has them, and keeps them. */
   readonly predefined: readonly string[]

@@ -1,10 +1,11 @@
 // `docker network`. An engine keeps which networks there are, and which containers are in them; no packet goes over one.
 
-import { flagSet } from '../../docker-flags.ts'
+import { type FlagSet, flagSet } from '../../docker-flags.ts'
 import { isPrinted, isUnknown } from '../programs/unknown.ts'
 import type { Container } from './container.ts'
 import type { Engine } from './engine.ts'
 import { checkedFlags } from './flags.ts'
+import { networkNotThere } from './named.ts'
 import { pruneCommand } from './prune.ts'
 import { type Command, exactlyOne, exactlyTwo, finish, finishEach, group, nothing } from './replies.ts'
 
@@ -16,8 +17,6 @@ const CREATE_FLAGS = flagSet(
 const INSPECT_FLAGS = flagSet('format', 'verbose', { f: 'format', v: 'verbose' })
 const CONNECT_FLAGS = flagSet('alias driver-opt gw-priority ip ip6 link link-local-ip')
 const FORCE = flagSet('', 'force', { f: 'force' })
-
-const notFound = (name: string): string => `network ${name} not found`
 
 const create: Command = (client, args, command) => {
   const { rest, values } = checkedFlags(args, CREATE_FLAGS)
@@ -34,18 +33,18 @@ const rm: Command = (client, args) => {
   finishEach(client, rest, (name) => {
     if (networks.predefined.includes(name)) return `${name} is a pre-defined network and cannot be removed`
     if (networks.isInUse(name)) return `error while removing network: network ${name} has active endpoints`
-    return networks.remove(name) || on.has('force') || isPrinted(name) ? undefined : notFound(name)
+    return networks.remove(name) || on.has('force') || isPrinted(name) ? undefined : networkNotThere(name)
   })
 }
 
 const inspect: Command = (client, args) =>
   finishEach(client, checkedFlags(args, INSPECT_FLAGS).rest, (name) =>
-    client.engine.networks.has(name) || isPrinted(name) ? undefined : notFound(name),
+    client.engine.networks.has(name) || isPrinted(name) ? undefined : networkNotThere(name),
   )
 
 /** @param act returns the engine's error message */
 const ofOneContainer =
-  (flags: typeof FORCE, act: (container: Container, network: string, engine: Engine) => string | undefined): Command =>
+  (flags: FlagSet, act: (container: Container, network: string, engine: Engine) => string | undefined): Command =>
   (client, args, command) => {
     const names = exactlyTwo(command, args, checkedFlags(args, flags).rest)
     if (names === undefined || names.some(isUnknown)) return client.end(0)
@@ -57,7 +56,7 @@ const ofOneContainer =
 /** Of a container that does not run it is only noted: the network has to be there at its start. */
 function connect({ made, name, networks, state }: Container, network: string, engine: Engine): string | undefined {
   if (state === 'running') {
-    if (!engine.networks.has(network)) return notFound(network)
+    if (!engine.networks.has(network)) return networkNotThere(network)
     if (/^(?:host$|container:)/.test(made.network)) {
       return 'container sharing network namespace with another container or host cannot be connected to any other network'
     }

@@ -5,7 +5,7 @@ import { signalNamed } from '../../../fleet/manager/signals.ts'
 import { FlagsInvalid, RUN_FLAGS } from '../../docker-flags.ts'
 import type { Order } from '../programs/running.ts'
 import { isUnknown, nameIn } from '../programs/unknown.ts'
-import { checkTogether } from './at-odds.ts'
+import { checkTogether, conflict } from './at-odds.ts'
 import type { ContainerRequest } from './container.ts'
 import { spanOf } from './flag-values.ts'
 import { checkedFlags } from './flags.ts'
@@ -39,9 +39,7 @@ export function runRequest(args: readonly string[], { environment, unit }: Order
   if (image === undefined) throw new FlagsInvalid('requires at least 1 argument')
   const restart = restartPolicy(known('restart') ?? 'no')
   const removes = on.has('rm')
-  if (removes && restart.kind !== 'no') {
-    throw new FlagsInvalid('conflicting options: cannot specify both --restart and --rm')
-  }
+  if (removes && restart.kind !== 'no') throw conflict('restart', 'rm')
   const name = last('name')?.replace(/^\//, '')
   const entrypoint = last('entrypoint')
   const network = networkIn(known('network') ?? known('net') ?? 'bridge')

@@ -5,7 +5,7 @@ import { A_STEP, codeOf, NOWHERE, type Watcher } from '../programs/running.ts'
 import { isUnknown } from '../programs/unknown.ts'
 import type { DockerClient } from './client.ts'
 import type { Container } from './container.ts'
-import { tagged } from './images.ts'
+import { imageNotThere } from './images.ts'
 import { atLeastOne, finish, flagsOf, notRunning, SAYS } from './replies.ts'
 import { type RunRequest, runRequest, variablesGiven } from './run-request.ts'
 
@@ -56,7 +56,7 @@ function make(
   if (pull === 'always' || (!images.has(container.image) && pull !== 'never')) {
     images.pull(container.image, client.order.unit, goOn)
   } else {
-    goOn(images.has(container.image) ? undefined : `No such image: ${tagged(container.image)}`)
+    goOn(images.has(container.image) ? undefined : imageNotThere(container.image))
   }
 }
 

@@ -50,14 +50,6 @@ export interface Commands {
   goesOn(): boolean
 }
 
-/** What a command of a pipe reads. */
-interface Feed {
-  /** Undefined: they are not known. */
-  readonly lines: readonly string[] | undefined
-  /** False: it is the first. */
-  readonly isPiped: boolean
-}
-
 export class Flow {
   readonly #commands: Commands
   readonly #clock: Clock
@@ -168,25 +160,20 @@ export class Flow {
     const first = exits.length
     let alive = running.length
     for (const [index, node] of running.entries()) {
-      this.#fed(
-        node,
-        { lines: input?.lines, isPiped: first + index > 0 },
-        manner === 'step' ? 'step' : 'daemon',
-        ({ exit }) => {
-          exits[first + index] = exit
-          if (--alive > 0) return
-          const failure = this.#commands.scope.options.get('pipefail') && exits.findLast((each) => codeOf(each) !== 0)
-          done({ exit: failure || (exits.at(-1) as Exit) })
-        },
-      )
+      const shell = this.#commands.subshell()
+      shell.scope.isPiped ||= first + index > 0
+      this.#fed(shell, node, input?.lines, manner === 'step' ? 'step' : 'daemon', ({ exit }) => {
+        exits[first + index] = exit
+        if (--alive > 0) return
+        const failure = this.#commands.scope.options.get('pipefail') && exits.findLast((each) => codeOf(each) !== 0)
+        done({ exit: failure || (exits.at(-1) as Exit) })
+      })
     }
   }
 
-  /** A command of a pipe: `xargs -r docker rm`, `while read id`. */
-  #fed(node: Node, { lines: input, isPiped }: Feed, manner: RunMode, done: Done): void {
-    const shell = this.#commands.subshell()
+  /** A command of a pipe: `xargs -r docker rm`, `while read id`. @param input undefined: it is not known */
+  #fed(shell: Commands, node: Node, input: readonly string[] | undefined, manner: RunMode, done: Done): void {
     shell.scope.input = input && [...input]
-    shell.scope.isPiped ||= isPiped
     const words = input && node.kind === 'command' ? commandOfXargs(node.words, input) : undefined
     if (!words) return this.apart(shell, node, manner, done)
     this.apart(shell, { kind: 'command', words }, 'step', ({ exit }) =>

@@ -21,7 +21,7 @@ export interface Scope {
   /** The lines that `read` has yet to get; undefined: they are not known. */
   input?: string[] | undefined
   /** Another command writes to its input. */
-  isPiped?: boolean
+  isPiped: boolean
   /** `$?` */
   status: number
   /** `$!` */

@@ -72,6 +72,7 @@ export class ShellRun implements Running {
       options: new Map(named),
       traps: new Map(),
       jobs: new Jobs(),
+      isPiped: order.input === 'piped',
       status: 0,
     }
     this.#process = {
@@ -161,7 +162,7 @@ export class ShellRun implements Running {
   #launch({ argv, environment, isPiped, job, manner }: Launch, done: Done): void {
     if (this.#order.startsBy === 'notify' && SAYS_READY.test(argv.join(' '))) this.#hasStarted()
     // an input that stays open is not handed on: the command may have another, by a redirection
-    const input = isPiped || this.#order.input === 'piped' ? 'piped' : undefined
+    const input = isPiped ? 'piped' : undefined
     const order: Order = { ...this.#order, argv, environment, input, ...(manner === 'step' && A_STEP) }
     const replaces = manner === 'last' && this.#scope.traps.size === 0
     let printed: string | undefined

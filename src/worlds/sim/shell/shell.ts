@@ -142,7 +142,7 @@ export class Shell implements Commands {
           environment: Object.fromEntries(environment),
           manner,
           job: this.#within?.job,
-          isPiped: this.scope.isPiped === true,
+          isPiped: this.scope.isPiped,
         }
   }
 
