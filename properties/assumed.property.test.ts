@@ -43,6 +43,13 @@ describe('a job of which nothing is known', () => {
     expect(noteOf('assumed', before('run --rm shop migrate'))).toBeUndefined()
   })
 
+  test('the same image as the app is said to be one too', () => {
+    const lines = '/usr/bin/docker run --rm shop\nExecStartPre=/usr/bin/docker run --rm -e MODE=migrate shop'
+    const says = noteOf('assumed', [start('web.service', lines)])
+    expect(says).toContain('taken for a job that ends well at once: shop (web.service)')
+    expect(says).toContain('taken for an app that runs: shop (web.service)')
+  })
+
   test('but not where the trial says how it ends, or all know', () => {
     const apps = { '/opt/bin/backup': { ends: { afterMs: 5_000, code: 0 } } }
     expect(noteOf('assumed', job('/opt/bin/backup'), { apps })).toBeUndefined()

@@ -17,7 +17,8 @@ export function unitRecorder(
     program: string,
     more?: Pick<EventOf<'unit.assumed'>, 'isJob' | 'isGuard' | 'isAccount' | 'isStop'>,
   ): void => {
-    const what = `${unit} ${program}`
+    // one image may be a job before its unit's start, and its app too
+    const what = `${unit} ${more?.isJob === true} ${program}`
     if (assumed.has(what)) return
     assumed.add(what)
     world.record({ kind: 'unit.assumed', machine, unit, program, ...more })
